@@ -8,12 +8,12 @@ import { limits } from './limits.js'
 import { Answers } from './link/answers.js'
 import { Link } from './link/link.js'
 import type { LocalLink, LocalRequest } from './link/local.js'
-import { features, Reporter } from './link/reporter.js'
-import { LogMasking, maskLog } from './logs/log-masking.js'
+import { Reporter } from './link/reporter.js'
+import { logMasking, maskLog } from './logs/log-masking.js'
 import { type Machine, sleep } from './machine.js'
 import type { AgentOptions } from './options.js'
 import type { AllowList } from './permissions/allow-list.js'
-import type { Artefact, Following, Inventory, Message } from './protocol.js'
+import { type Artefact, type Following, features, type Inventory, type Message } from './protocol.js'
 import { Secrets } from './secrets/secrets.js'
 import type { Saved } from './state/saved-state.js'
 import { Supervisors } from './supervise/supervisors.js'
@@ -27,7 +27,6 @@ export class Agent {
   readonly #prefetches: Prefetches
   readonly #reporter: Reporter
   readonly #answers: Answers
-  readonly #logMasking: LogMasking
   /** The keepers' newest list of all that belongs on this host; undefined until the first one arrives. */
   #inventory: Inventory | undefined
   readonly #firstOrders = Promise.withResolvers<void>()
@@ -63,7 +62,6 @@ export class Agent {
       preflights: () => this.#preflights.results,
     })
     this.#answers = new Answers(this.#host, this.#supervisors)
-    this.#logMasking = new LogMasking(this.#host, this.#supervisors)
   }
 
   /** Adopts the saved instances, and follows the keepers' orders for ever. Rejects as `Link.follow` does. */
@@ -110,9 +108,10 @@ export class Agent {
   }
 
   #startPeriodicWork(): void {
+    const maskSome = logMasking(this.#host, this.#supervisors)
     this.#every(limits.pollMs, () => {
       for (const supervisor of this.#supervisors.all) supervisor.poll()
-      this.#logMasking.maskSome()
+      maskSome()
     })
     this.#every(limits.usageMs, () => void checkDisk(this.#host, this.#supervisors))
     this.#every(limits.cleanUpMs, () => {

@@ -36,19 +36,22 @@ export interface Explained {
   readonly cause?: ProcessCause | undefined
 }
 
-/** The values of `Following.features`. */
-export type Feature =
-  | 'trials'
-  | 'data'
-  | 'process-values'
-  | 'secrets'
-  | 'exits'
-  | 'start'
-  | 'clock'
-  | 'verify'
-  | 'init'
-  | 'templates'
-  | 'env-secrets'
+/** The optional parts of the protocol that this agent supports: the values of `Following.features`. */
+export const features = [
+  'trials',
+  'data',
+  'process-values',
+  'secrets',
+  'exits',
+  'start',
+  'clock',
+  'verify',
+  'init',
+  'templates',
+  'env-secrets',
+] as const
+
+export type Feature = (typeof features)[number]
 
 /** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {

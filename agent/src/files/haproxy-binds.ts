@@ -5,8 +5,8 @@
 
 import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
-import { createServer, isIP, type ListenOptions } from 'node:net'
-import { codeOf } from '../errors.js'
+import { isIP } from 'node:net'
+import { errorOfBinding } from '../launch/ports.js'
 import { limits } from '../limits.js'
 import { otherPids } from '../system/proc.js'
 import { portsOf } from '../system/sockets.js'
@@ -174,13 +174,4 @@ async function faultOfAll(hosts: readonly string[], port: number, { options }: B
   for (const host of hosts) codes.push(await errorOfBinding({ host, port, ipv6Only: options.includes('v6only') }))
   const mayBeForeign = options.includes('transparent')
   return faults[codes.find((code) => code !== 'EADDRNOTAVAIL') ?? (mayBeForeign ? '' : (codes[0] ?? ''))]
-}
-
-/** Resolves with the error's code, or with '' once the address is free again. */
-function errorOfBinding(address: ListenOptions): Promise<string> {
-  return new Promise((resolve) => {
-    const server = createServer((socket) => socket.destroy())
-    server.on('error', (error) => resolve(String(codeOf(error))))
-    server.listen(address, () => server.close(() => resolve('')))
-  })
 }

@@ -22,8 +22,6 @@ export interface Stage {
   unstaged(output: string): string
 }
 
-const escaped = (text: string): string => text.replace(/[^\w/]/g, '\\$&')
-
 /** `folder` and all folders above it. */
 const lineOf = (folder: string): string[] =>
   dirname(folder) === folder ? [folder] : [folder, ...lineOf(dirname(folder))]
@@ -31,8 +29,8 @@ const lineOf = (folder: string): string[] =>
 /** Matches the folder of a file where a text names the file, that folder, or a pattern in it. */
 function mentionsOf(files: readonly Rendering[]): RegExp {
   const ways = files.map(({ file }) => {
-    const rest = `/${escaped(basename(file))}(?!${IN_PATH})|/[\\w.-]*[*?[]|/?(?!${IN_PATH})`
-    return dirname(file) === parse(file).root ? escaped(file) : `${escaped(dirname(file))}(?=${rest})`
+    const rest = `/${RegExp.escape(basename(file))}(?!${IN_PATH})|/[\\w.-]*[*?[]|/?(?!${IN_PATH})`
+    return dirname(file) === parse(file).root ? RegExp.escape(file) : `${RegExp.escape(dirname(file))}(?=${rest})`
   })
   return new RegExp(`(?<!${IN_PATH})(?:${ways.join('|')})`, 'g')
 }

@@ -1,21 +1,22 @@
-import { createServer, type ListenOptions, type Server } from 'node:net'
+import { createServer, type ListenOptions } from 'node:net'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
+import { codeOf } from '../errors.js'
 import type { Program } from '../protocol.js'
 import { rangeOf } from './port-range.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
 
-function listen(where: ListenOptions): Promise<Server | undefined> {
+/** Binds an address for a moment. Resolves with the error's code, or with '' once the address is free again. */
+export function errorOfBinding(address: ListenOptions): Promise<string> {
   return new Promise((resolve) => {
-    const server = createServer((socket) => socket.destroy()).unref()
-    server.on('error', () => resolve(undefined)).listen(where, () => resolve(server))
+    const server = createServer((socket) => socket.destroy())
+    server.on('error', (error) => resolve(codeOf(error)))
+    server.listen(address, () => server.close(() => resolve('')))
   })
 }
 
 export async function isFree(port: number): Promise<boolean> {
-  const server = await listen({ port })
-  if (server) await new Promise((resolve) => server.close(resolve))
-  return server !== undefined
+  return (await errorOfBinding({ port })) === ''
 }
 
 /**

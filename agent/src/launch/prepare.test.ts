@@ -10,14 +10,14 @@ test('a start that waits for its port names the port', async () => {
   const { port } = server.address()
   const allowed = { users: [{ name: 'app' }], defaultUser: 'app', folders: ['/srv'] }
   const reported = []
-  const preparation = prepare({
+  const instance = {
     host: { allowed, machine: { monotonicMs: () => 0, setTimer: () => () => {} } },
-    order: { path: 'a/b/c', program: { command: ['web'] } },
     saved: {},
-    ports: { choose: async () => ({ http: port }) },
     setState: (...report) => reported.push(report),
-    whileWanted: () => Promise.reject(new Error('its order has changed')),
-  })
+    whileCurrent: () => Promise.reject(new Error('its order has changed')),
+  }
+  const order = { path: 'a/b/c', program: { command: ['web'] } }
+  const preparation = prepare(instance, order, { choose: async () => ({ http: port }) })
   await expect(preparation).rejects.toThrow('its order has changed')
   expect(reported).toEqual([
     ['launching', { reason: `waits for port ${port}, which is still taken`, cause: { kind: 'port-taken', port } }],

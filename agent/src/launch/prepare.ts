@@ -6,42 +6,33 @@ import { sleep } from '../machine.js'
 import { allowedFor, allowedUser, type User } from '../permissions/allow-list.js'
 import { roleOfName } from '../permissions/bindings.js'
 import { makeWorkFolder } from '../permissions/own-files.js'
-import type { Explained, Order, RunState } from '../protocol.js'
+import type { Order } from '../protocol.js'
 import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from '../state/last-good.js'
-import type { Launch, Saved } from '../state/saved-state.js'
+import type { Launch } from '../state/saved-state.js'
 import { folderNameOf } from '../state/state-file.js'
+import type { Instance } from '../supervise/instance.js'
 import { upTargetOf } from './launch.js'
 import { isFree, type PortNumbers, type Ports } from './ports.js'
 
-export interface Preparation {
-  readonly host: Host
-  readonly order: Order
-  /** The instance's folder in the agent's data folder. */
-  readonly folder: string
-  /** `prepare` stores the chosen ports and the credential here. */
-  readonly saved: Saved
-  readonly ports: Ports
-  setState(state: RunState, why?: Explained | string): void
-  /** Waits for `work`, but rejects as soon as the order changes. */
-  whileWanted<Result>(work: Promise<Result>): Promise<Result>
-}
-
-/** Gets all that a process needs to start: user, artefact, ports, credential. Rejects with a reason for people. */
-export async function prepare(preparation: Preparation): Promise<Launch> {
-  const { host, order, folder, saved, whileWanted } = preparation
+/**
+ * Gets all that a process needs to start: user, artefact, ports, credential. It stores the last two in `saved`. Rejects
+ * with a reason for people.
+ */
+export async function prepare(instance: Instance, order: Order, ports: Ports): Promise<Launch> {
+  const { host, folder, saved } = instance
   const allowed = allowedFor(host.allowed, roleOfName(order.path), order.program)
   const user = allowedUser(allowed, order.program.user)
-  const cwd = (await artefactFolder(preparation, user)) ?? allowed.folders[0]
-  saved.ports = await freePorts(preparation)
+  const cwd = (await artefactFolder(instance, order, user)) ?? allowed.folders[0]
+  saved.ports = await freePorts(instance, order, ports)
   // Called only to throw early if `deploy.up` names an unknown port.
   upTargetOf({ order, ports: saved.ports, address: host.address })
-  const data = await dataFolder(preparation, user)
+  const data = await dataFolder(host, order, user)
   // A crashed process keeps its credential, so that its restart needs no keeper.
   if (saved.token === '') {
     saved.token = host.newToken()
-    preparation.setState('launching')
+    instance.setState('launching')
     // The report carries the token's hash, which the keepers need before the process can join with the token.
-    await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
+    await instance.whileCurrent(order, Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
   const stateDir = lastGoodFolder(folder, `state-${user.name}`, order.program)
   await removeOldFolders(host.machine, folder, saved, order.program)
@@ -63,19 +54,17 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   }
 }
 
-async function artefactFolder(
-  { host, order, folder, saved, setState, whileWanted }: Preparation,
-  user: User,
-): Promise<string | undefined> {
+async function artefactFolder(instance: Instance, order: Order, user: User): Promise<string | undefined> {
+  const { host, folder, saved } = instance
   const artefact = wantedBy(order.program, roleOfName(order.path))
   if (!artefact) return undefined
-  if (saved.report.state === 'placed') setState('fetching')
+  if (saved.report.state === 'placed') instance.setState('fetching')
   let isWaiting = true
   // A failed instance keeps its reason and reports no progress, because each report costs the keepers a write.
   const onProgress = (text: string): void => {
-    if (isWaiting && saved.report.state !== 'failed') setState('fetching', text)
+    if (isWaiting && saved.report.state !== 'failed') instance.setState('fetching', text)
   }
-  const shared = await whileWanted(host.artefacts.fetch(artefact, onProgress)).finally(() => {
+  const shared = await instance.whileCurrent(order, host.artefacts.fetch(artefact, onProgress)).finally(() => {
     isWaiting = false
   })
   // Rendered files need a private copy of the artefact, because two processes may get different values.
@@ -83,7 +72,7 @@ async function artefactFolder(
 }
 
 /** Opens the data folder. A lost folder is an error, because a new empty one would hide the loss. */
-async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
+async function dataFolder(host: Host, order: Order, user: User): Promise<string | undefined> {
   const { path, program, pin } = order
   if (!program.data) return undefined
   if (!pin) throw new Error('the keepers have not pinned it to this host')
@@ -98,18 +87,19 @@ async function dataFolder({ host, order }: Preparation, user: User): Promise<str
 }
 
 /** Waits until the instance's previous ports are free. If they stay in use, it chooses others. */
-async function freePorts({ host, order, saved, ports, setState, whileWanted }: Preparation): Promise<PortNumbers> {
+async function freePorts(instance: Instance, order: Order, ports: Ports): Promise<PortNumbers> {
+  const { host, saved } = instance
   const chosen = await ports.choose(order.program.ports, saved.ports)
   const deadline = host.machine.monotonicMs() + limits.portWaitMs
   for (const port of Object.values(chosen))
     while (!(await isFree(port))) {
       // Without former ports, `choose` takes only free ones.
       if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
-      setState('launching', {
+      instance.setState('launching', {
         reason: `waits for port ${port}, which is still taken`,
         cause: { kind: 'port-taken', port },
       })
-      await whileWanted(sleep(host.machine, limits.pollMs))
+      await instance.whileCurrent(order, sleep(host.machine, limits.pollMs))
     }
   return chosen
 }

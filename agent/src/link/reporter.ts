@@ -4,23 +4,8 @@ import type { Host } from '../host.js'
 import { limits } from '../limits.js'
 import { cautiousClock } from '../machine.js'
 import { offerOf } from '../permissions/allow-list.js'
-import type { Ability, Feature, Fetched, Inventory, PreflightResult, Report } from '../protocol.js'
+import { type Ability, type Fetched, features, type Inventory, type PreflightResult, type Report } from '../protocol.js'
 import type { Link } from './link.js'
-
-/** The optional parts of the protocol that this agent supports. */
-export const features: readonly Feature[] = [
-  'trials',
-  'data',
-  'process-values',
-  'secrets',
-  'exits',
-  'start',
-  'clock',
-  'verify',
-  'init',
-  'templates',
-  'env-secrets',
-]
 
 /** The current state of the host. A change must replace a report or a list of results, never alter it. */
 export interface ReportSources {

@@ -11,23 +11,14 @@ export function maskLog(host: Host, { saved, log }: Supervisor): void {
   if (mask) log.scrub(mask)
 }
 
-/** Goes through all logs in rounds. */
-export class LogMasking {
-  readonly #host: Host
-  readonly #supervisors: Supervisors
+/** Returns a function that masks logs for a bounded time, so that the agent stays responsive. Its next call continues. */
+export function logMasking(host: Host, supervisors: Supervisors): () => void {
+  const { monotonicMs } = host.machine
   /** The supervisors whose logs are still to be searched in this round. */
-  #remaining: Supervisor[] = []
-
-  constructor(host: Host, supervisors: Supervisors) {
-    this.#host = host
-    this.#supervisors = supervisors
-  }
-
-  /** Masks logs for a bounded time, so that the agent stays responsive. The next call continues. */
-  maskSome(): void {
-    const { monotonicMs } = this.#host.machine
+  let remaining: Supervisor[] = []
+  return () => {
     const endMs = monotonicMs() + limits.scrubMs
-    if (this.#remaining.length === 0) this.#remaining = this.#supervisors.all
-    while (this.#remaining.length > 0 && monotonicMs() < endMs) maskLog(this.#host, this.#remaining.pop() as Supervisor)
+    if (remaining.length === 0) remaining = supervisors.all
+    while (remaining.length > 0 && monotonicMs() < endMs) maskLog(host, remaining.pop() as Supervisor)
   }
 }

@@ -43,6 +43,11 @@ export class Instance {
     return order.generation === generation && hasSameSlots && !reasonNotToStart(this.saved, this.host)
   }
 
+  /** Waits for `work`, but rejects as soon as `order` is no longer current. */
+  whileCurrent<Result>(order: Order, work: Promise<Result>): Promise<Result> {
+    return this.wakeups.while(() => this.isCurrent(order), work)
+  }
+
   /** Whether the `deploy` settings, or their secrets, have changed since this order. */
   hasOtherKeys(order: Order): boolean {
     const next = workingOrder(this.saved)

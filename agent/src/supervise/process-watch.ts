@@ -29,14 +29,7 @@ export class ProcessWatch {
     this.#proxy = proxy
     this.#job = job
     this.#backoff = backoff
-    this.#upWatch = new UpWatch({
-      host: instance.host,
-      saved: instance.saved,
-      setState: (state, why, more) => instance.setState(state, why, more),
-      tell: (text) => instance.tell(text),
-      save: () => void instance.file.save(),
-      changed: () => instance.wakeups.wake(),
-    })
+    this.#upWatch = new UpWatch(instance)
   }
 
   /** Resolves when the process and all that it started are gone. Without `child` it is adopted. */

@@ -172,15 +172,7 @@ export class Supervisor {
     const instance = this.#instance
     const isUnchanged = (): boolean => instance.isCurrent(order) && !instance.hasOtherKeys(order)
     try {
-      const prepared = await prepare({
-        host,
-        order,
-        folder: instance.folder,
-        saved: this.saved,
-        ports: this.#ports,
-        setState: (state, why) => instance.setState(state, why),
-        whileWanted: (work) => instance.wakeups.while(() => instance.isCurrent(order), work),
-      })
+      const prepared = await prepare(instance, order, this.#ports)
       // Before any file is rendered, because `init` may need an empty data folder.
       await this.#init.runIfDue(prepared)
       const launch = await this.#proxy.awaitMayStart(prepared, this.#backoff.hasFailed)

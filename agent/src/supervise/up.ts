@@ -4,26 +4,15 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Host } from '../host.js'
 import { needsProxy, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
-import type { Explained, Report, RunState } from '../protocol.js'
 import { withNewKeys } from '../proxy/new-keys.js'
 import { Prober, type ProbeTarget, probe } from '../proxy/probe.js'
 import type { ProxySession } from '../proxy/proxy.js'
 import type { Saved, Started } from '../state/saved-state.js'
 import { mustAnswer } from './holder.js'
+import type { Instance } from './instance.js'
 import { judgePorts } from './listed-ports.js'
 import type { Running } from './running.js'
 import { ASKS_FOR_NO_SLOT } from './stops.js'
-
-export interface UpWatchOptions {
-  readonly host: Host
-  readonly saved: Saved
-  setState(state: RunState, why: Explained | string, more?: Partial<Report>): void
-  save(): void
-  /** Writes a line into the program's log. */
-  tell(text: string): void
-  /** A probe has given a result. */
-  changed(): void
-}
 
 /** Whether the program has joined with its own SDK. That stays true if it hangs and its session expires. */
 export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine }: Host): boolean =>
@@ -34,19 +23,20 @@ export const hasJoinedItself = ({ started, order: { holder } }: Saved, { machine
  * through a deadlock. A program without the SDK is probed by its proxy session, which the agent keeps on its behalf.
  */
 export class UpWatch {
-  readonly #options: UpWatchOptions
+  readonly #instance: Instance
+  readonly #wake = (): void => this.#instance.wakeups.wake()
   #target: ProbeTarget | undefined
   #prober: Prober | undefined
   #cancelRetry: (() => void) | undefined
   #cancelPortsCheck: (() => void) | undefined
 
-  constructor(options: UpWatchOptions) {
-    this.#options = options
+  constructor(instance: Instance) {
+    this.#instance = instance
   }
 
   /** Brings the report of a living process up to date. */
   async check(running: Running, proxy: ProxySession | undefined): Promise<void> {
-    const { host, saved, setState } = this.#options
+    const { host, saved } = this.#instance
     if (saved.report.state === 'running') return await this.#checkRunning(running, proxy)
     const reason = await whyNotUp(running, saved)
     // A program without rendered files may fetch its configs itself.
@@ -54,8 +44,9 @@ export class UpWatch {
     // The first report of `running` has the fault, or the next process would be stopped meanwhile.
     const probeFault = reason === undefined ? await this.#portsFault(running, 0) : undefined
     if (running.exit) return
-    if (reason !== undefined) return setState('launching', reason)
-    setState('running', probeFault ?? host.diskFault, probeFault === undefined ? undefined : { probeFault })
+    if (reason !== undefined) return this.#instance.setState('launching', reason)
+    const more = probeFault === undefined ? undefined : { probeFault }
+    this.#instance.setState('running', probeFault ?? host.diskFault, more)
     proxy?.up(true)
     await this.#checkRunning(running, proxy)
   }
@@ -68,20 +59,21 @@ export class UpWatch {
 
   /** Judges the listed ports by sockets that were read at most `ageMs` ago, and schedules the next check. */
   async #portsFault({ started: { launch }, ageMs: runMs }: Running, ageMs?: number): Promise<string | undefined> {
-    const { host, saved, save, tell, changed } = this.#options
+    const { host, saved, file } = this.#instance
     if (Object.keys(launch.ports).length === 0) return undefined
     // A program with the SDK may be up before it listens.
     const everyMs = runMs < limits.steadyMs ? limits.pollMs : limits.probeEveryMs
     this.#cancelPortsCheck?.()
-    this.#cancelPortsCheck = host.machine.setTimer(everyMs, changed)
+    this.#cancelPortsCheck = host.machine.setTimer(everyMs, this.#wake)
     const before = saved.listedPorts
-    const fault = judgePorts(saved, launch, await host.machine.listeners(ageMs ?? everyMs), tell)
-    if (!isDeepStrictEqual(before, saved.listedPorts)) save()
+    const listeners = await host.machine.listeners(ageMs ?? everyMs)
+    const fault = judgePorts(saved, launch, listeners, (text) => this.#instance.tell(text))
+    if (!isDeepStrictEqual(before, saved.listedPorts)) void file.save()
     return fault?.slice(0, limits.reasonChars)
   }
 
   async #checkRunning(running: Running, proxy: ProxySession | undefined): Promise<void> {
-    const { host, saved, setState } = this.#options
+    const { host, saved } = this.#instance
     const { started } = running
     const portsFault = await this.#portsFault(running)
     if (running.exit) return
@@ -98,12 +90,12 @@ export class UpWatch {
     const { report } = saved
     const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || portsFault
     const reason = probeFault || (!isOwn && proxy?.probeFault) || report.keysFault || host.diskFault
-    setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
+    this.#instance.setState('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
   }
 
   /** Adopts a changed `deploy.up` only after it passes a probe. A proxy session does the same for its own program. */
   async #tryNewUp(started: Started): Promise<void> {
-    const { host, saved, setState, changed } = this.#options
+    const { host, saved } = this.#instance
     const [{ launch }, { order }] = [started, saved]
     const next = withNewKeys(launch, order)
     const isNew = next !== undefined && order.program.up !== launch.order.program.up
@@ -112,7 +104,7 @@ export class UpWatch {
     this.#cancelRetry?.()
     if (fault) {
       saved.refused = { generation: order.generation, program: order.program, kept: launch.order.program }
-      this.#cancelRetry = host.machine.setTimer(limits.probeEveryMs, changed)
+      this.#cancelRetry = host.machine.setTimer(limits.probeEveryMs, this.#wake)
     } else if (isNew) {
       saved.refused = undefined
       const program = { ...launch.order.program, up: order.program.up }
@@ -122,16 +114,16 @@ export class UpWatch {
     const revision = fault ? order.revision : undefined
     const isTaken = isNew && !fault
     if (isTaken || keysFault !== saved.report.keysFault || revision !== saved.report.revision)
-      setState(saved.report.state, saved.report, { keysFault, revision })
+      this.#instance.amendReport({ keysFault, revision })
   }
 
   #probe(target: ProbeTarget | undefined): void {
     if (isDeepStrictEqual(target, this.#target)) return
     this.#prober?.stop()
     this.#target = target
-    this.#prober = target && new Prober(target, this.#options.changed)
+    this.#prober = target && new Prober(target, this.#wake)
     // The new prober keeps the reported fault, which a previous agent may have found, until a probe succeeds.
-    if (this.#prober) this.#prober.fault = this.#options.saved.report.probeFault ?? ''
+    if (this.#prober) this.#prober.fault = this.#instance.saved.report.probeFault ?? ''
   }
 }
 
