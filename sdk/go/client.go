@@ -169,7 +169,7 @@ func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
 }
 
 func serve(ctx context.Context, service func(context.Context, *Client) error, with []Option) (exitCode int) {
-	given := options{settings.Given{Log: slog.Default()}}
+	var given options
 	for _, option := range with {
 		option(&given)
 	}
@@ -188,10 +188,7 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 	if err == nil || ctx.Err() != nil && errors.Is(err, context.Canceled) {
 		return 0
 	}
-	if log == nil {
-		log = slog.Default()
-	}
-	logFailure(log, "the service failed", err)
+	logFailure(cmp.Or(log, slog.Default()), "the service failed", err)
 	return failure
 }
 

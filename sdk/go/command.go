@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -278,9 +279,5 @@ func (k *Client) send(ctx context.Context, name string, target Target, args stri
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	var answers []*pb.InstanceAnswer
-	for _, part := range parts {
-		answers = append(answers, part...)
-	}
-	return answers, nil
+	return slices.Concat(parts...), nil
 }

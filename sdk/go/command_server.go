@@ -1,6 +1,7 @@
 package keeper
 
 import (
+	"cmp"
 	"container/list"
 	"context"
 	"crypto/sha256"
@@ -154,12 +155,9 @@ func (c *commands) arrive(command *pb.Command) {
 
 // splitID splits an id of the form key/attempt. An id without a slash has attempt 0.
 func splitID(id string) (key string, attempt uint64) {
-	at := strings.LastIndexByte(id, '/')
-	if at < 0 {
-		return id, 0
-	}
-	attempt, _ = strconv.ParseUint(id[at+1:], 10, 64)
-	return id[:at], attempt
+	key, number, _ := strings.CutLast(id, "/")
+	attempt, _ = strconv.ParseUint(number, 10, 64)
+	return key, attempt
 }
 
 func refusal(format string, args ...any) *pb.CommandAck {
@@ -220,10 +218,7 @@ func (c *commands) start(run *execution, command *pb.Command) {
 	c.known[run.key] = run
 	handler := c.handlers[command.Kind]
 	if handler == nil {
-		served := strings.Join(slices.Sorted(maps.Keys(c.handlers)), ", ")
-		if served == "" {
-			served = "none"
-		}
+		served := cmp.Or(strings.Join(slices.Sorted(maps.Keys(c.handlers)), ", "), "none")
 		c.finish(run, refusal("no handler for %s; this process serves %s", command.Kind, served))
 		return
 	}

@@ -160,8 +160,7 @@ func (w *watch) take(response *pb.KvWatchResponse) (isFull bool) {
 	for _, event := range response.GetEvents() {
 		change := Change{Deleted: event.Deleted, Revision: event.Kv.GetModRevision(), Entry: entryOf(event.Kv)}
 		if event.PrevKv != nil {
-			previous := entryOf(event.PrevKv)
-			change.Previous = &previous
+			change.Previous = new(entryOf(event.PrevKv))
 		}
 		w.partial = append(w.partial, change)
 	}

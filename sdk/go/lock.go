@@ -1,6 +1,7 @@
 package keeper
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -54,10 +55,7 @@ func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.
 		case <-time.After(limits.ReleaseWait):
 		}
 	}
-	if err == nil {
-		return lost
-	}
-	return err
+	return cmp.Or(err, lost)
 }
 
 type locks struct {
@@ -172,9 +170,7 @@ func (l *locks) confirmed(lease session.Lease) {
 func (l *locks) endAll(why string, final error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.ended == nil {
-		l.ended = final
-	}
+	l.ended = cmp.Or(l.ended, final)
 	for _, q := range l.byName {
 		if q.hold != nil {
 			q.hold.end(why, final)

@@ -254,8 +254,8 @@ func domainsOf(one *Instance) (domains []failureDomain) {
 	}
 	for name, address := range one.Addresses {
 		counts := len(one.Addresses) == 1 || name == one.firstAddress
-		if at := strings.LastIndexByte(address, ':'); counts && at >= 0 {
-			domains = append(domains, failureDomain{"host", address[:at]}, failureDomain{"port", address[at+1:]})
+		if host, port, hasPort := strings.CutLast(address, ":"); counts && hasPort {
+			domains = append(domains, failureDomain{"host", host}, failureDomain{"port", port})
 		}
 	}
 	return domains

@@ -2,6 +2,7 @@ package keeperprom
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,11 +47,7 @@ func (s *selections) Reading(selector *pb.MetricSelector) *pb.MetricReading {
 	if err != nil {
 		return faultOf(selector, "%v", err)
 	}
-	for text, one := range s.past {
-		if time.Since(one.at) > limits.SeriesKept {
-			delete(s.past, text)
-		}
-	}
+	maps.DeleteFunc(s.past, func(_ string, one *selected) bool { return time.Since(one.at) > limits.SeriesKept })
 	past, isKnown := s.past[selector.Text]
 	if !isKnown {
 		past = new(selected)

@@ -2,6 +2,7 @@ package decode
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"reflect"
@@ -142,12 +143,7 @@ func (d *decoder) pointer(isPattern bool) string {
 	return path.String()
 }
 
-func orRoot(path string) string {
-	if path == "" {
-		return "/"
-	}
-	return path
-}
+func orRoot(path string) string { return cmp.Or(path, "/") }
 
 func (d *decoder) misfit(format string, args ...any) error {
 	return &Misfit{Path: orRoot(d.pointer(false)), Problem: fmt.Sprintf(format, args...)}

@@ -67,8 +67,8 @@ func locatedMisfit(t reflect.Type, data raw, err error) *Misfit {
 }
 
 func misfitOf(err error) *Misfit {
-	var wrong *json.UnmarshalTypeError
-	if !errors.As(err, &wrong) || wrong.Type == nil {
+	wrong, ok := errors.AsType[*json.UnmarshalTypeError](err)
+	if !ok || wrong.Type == nil {
 		return &Misfit{Problem: "its type refuses the value", Cause: err}
 	}
 	// For a number that does not fit, Value is such as "number 300". Otherwise it is only the JSON type.

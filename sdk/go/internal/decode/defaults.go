@@ -76,10 +76,9 @@ func (d *decoder) detachItems(data raw, v reflect.Value) {
 
 func (d *decoder) detachFields(data raw, v reflect.Value) {
 	// A method may write to fields that no key names: the digits of a big.Int, or the embedded pointer that gave the method.
-	for at := range v.NumField() {
-		f := v.Type().Field(at)
+	for f, value := range v.Fields() {
 		if kind := f.Type.Kind(); kind != reflect.Pointer && kind != reflect.Interface || f.Anonymous && methodsAt(pointee(f.Type), place{}) != nil {
-			d.detach(noKeys, v.Field(at))
+			d.detach(noKeys, value)
 		}
 	}
 	if !data.isObject() {

@@ -207,7 +207,7 @@ func (d *decoder) byForeign(data raw, v reflect.Value, at place, library librari
 		return d.misfit("Keeper cannot call the unmarshal method of %s with this %s: give the type an UnmarshalJSON or an UnmarshalText", v.Type(), data.kind())
 	}
 	err, _ := method.Call([]reflect.Value{v.Addr(), argument})[0].Interface().(error)
-	if misfit := (*Misfit)(nil); errors.As(err, &misfit) {
+	if misfit, ok := errors.AsType[*Misfit](err); ok {
 		return misfit
 	}
 	return d.placed(err)

@@ -1,6 +1,7 @@
 package decode
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strings"
@@ -95,10 +96,7 @@ func (t *tags) disagree(goName string) bool {
 		return false
 	}
 	first := t.names[0].key
-	if t.jsonName != "" {
-		goName = t.jsonName
-	}
-	return t.jsonSkips || t.libraries.has(libJSON) && !strings.EqualFold(goName, first) ||
+	return t.jsonSkips || t.libraries.has(libJSON) && !strings.EqualFold(cmp.Or(t.jsonName, goName), first) ||
 		slices.ContainsFunc(t.names, func(name tagName) bool { return !strings.EqualFold(name.key, first) })
 }
 

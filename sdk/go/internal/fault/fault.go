@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -88,11 +89,7 @@ func Of(status *pb.Status) error {
 
 // isTransient reports whether an error with this code may go away with time.
 func isTransient(code string) bool {
-	switch code {
-	case Conflict, Connection, NoSpace, SecretUnknown, Timeout, TooMany, Uncertain:
-		return true
-	}
-	return false
+	return slices.Contains([]string{Conflict, Connection, NoSpace, SecretUnknown, Timeout, TooMany, Uncertain}, code)
 }
 
 // Code returns the code of err, or "".

@@ -183,10 +183,7 @@ func Open(s *settings.Settings) *Store {
 
 // fileName returns a readable name. The hash distinguishes identities whose readable parts are equal.
 func fileName(s *settings.Settings) string {
-	namespace, id := s.Namespace, s.Identity
-	if namespace == "" {
-		namespace = "default"
-	}
+	namespace, id := cmp.Or(s.Namespace, "default"), s.Identity
 	readable := strings.Map(func(r rune) rune {
 		if r == '-' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' {
 			return r

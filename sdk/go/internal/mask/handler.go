@@ -21,10 +21,9 @@ type handler struct {
 
 func (h handler) Handle(ctx context.Context, record slog.Record) error {
 	shown := slog.NewRecord(record.Time, record.Level, record.Message, record.PC)
-	record.Attrs(func(attribute slog.Attr) bool {
+	for attribute := range record.Attrs {
 		shown.AddAttrs(h.masked(attribute))
-		return true
-	})
+	}
 	return h.Handler.Handle(ctx, shown)
 }
 

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -59,9 +60,7 @@ func (st *Stream) Send(frame *pb.ClientFrame) {
 		for at < len(st.queue) && st.queue[at].GetHeartbeat() != nil {
 			at++
 		}
-		st.queue = append(st.queue, nil)
-		copy(st.queue[at+1:], st.queue[at:])
-		st.queue[at] = frame
+		st.queue = slices.Insert(st.queue, at, frame)
 	} else {
 		st.queue = append(st.queue, frame)
 	}

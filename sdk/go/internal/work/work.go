@@ -52,12 +52,10 @@ func Start(fn func() error) <-chan error {
 // Within runs user code, and stops waiting for it after limit or when ctx ends.
 // After an error fn may still run, so the caller must not read what fn writes.
 func Within(ctx context.Context, limit time.Duration, fn func() error) error {
-	timer := time.NewTimer(limit)
-	defer timer.Stop()
 	select {
 	case err := <-Start(fn):
 		return err
-	case <-timer.C:
+	case <-time.After(limit):
 		return fmt.Errorf("no answer within %v", limit)
 	case <-ctx.Done():
 		return context.Cause(ctx)
@@ -135,10 +133,8 @@ func (s *Signal) Fire() {
 
 // Sleep reports whether the time passed before ctx ended.
 func Sleep(ctx context.Context, duration time.Duration) bool {
-	timer := time.NewTimer(duration)
-	defer timer.Stop()
 	select {
-	case <-timer.C:
+	case <-time.After(duration):
 		return true
 	case <-ctx.Done():
 		return false

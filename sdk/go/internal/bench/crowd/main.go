@@ -30,14 +30,6 @@ func main() {
 	})
 }
 
-// endpointOf is empty while the client has no keeper.
-func endpointOf(k *keeper.Client) string {
-	if status := k.Status(); status.State == keeper.Live {
-		return status.Endpoint
-	}
-	return ""
-}
-
 // serve runs one client as a service would. It returns an error only if the client did not start.
 func serve(given generator.Spec, index int, counts *generator.Tally) error {
 	ctx := context.Background()
@@ -67,7 +59,7 @@ func serve(given generator.Spec, index int, counts *generator.Tally) error {
 	err = k.Run(ctx, func(_ context.Context, run *keeper.Run) error {
 		if !started {
 			started = true
-			counts.Joined(func() string { return endpointOf(k) })
+			counts.Joined(func() string { return k.Status().Endpoint })
 		}
 		// Ready makes the process active. Its channel closes when the process must drain.
 		<-run.Ready()
