@@ -64,11 +64,7 @@ type Client struct {
 //
 // ctx bounds only the joining. The caller must call [Client.Close].
 func Join(ctx context.Context, with ...Option) (*Client, error) {
-	var given options
-	for _, option := range with {
-		option(&given)
-	}
-	resolved, err := settings.Resolve(given.Given)
+	resolved, err := settings.Resolve(applied(options{}, with).Given)
 	if err != nil {
 		return nil, err
 	}
@@ -96,8 +92,12 @@ func newClient(resolved *settings.Settings) *Client {
 		profile.WatchMutexes()
 	}
 	k.configs.init(k)
-	k.life.state, k.life.health = joined{}, new(healthCheck)
-	k.life.k, k.locks.k, k.discovery.k, k.commands.k, k.handlers.k, k.telemetry.k = k, k, k, k, k, k
+	k.life.k, k.life.state, k.life.health = k, joined{}, new(healthCheck)
+	k.locks = locks{k: k, byName: map[string]*lockQueue{}}
+	k.discovery = discovery{k: k, roles: map[string]*followed{}}
+	k.commands = commands{k: k, handlers: map[string]*commandHandler{}, known: map[string]*execution{}, active: map[*execution]bool{}}
+	k.handlers = handlers{k: k, tasks: map[string]*task{}, lists: map[string]*Peers{}}
+	k.telemetry.k = k
 	return k
 }
 
@@ -169,11 +169,7 @@ func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
 }
 
 func serve(ctx context.Context, service func(context.Context, *Client) error, with []Option) (exitCode int) {
-	var given options
-	for _, option := range with {
-		option(&given)
-	}
-	log, failure := given.Log, 1
+	log, failure := applied(options{}, with).Log, 1
 	k, err := Join(ctx, with...)
 	if err == nil {
 		log, err = k.log, <-work.Start(func() error { return service(ctx, k) })
@@ -360,7 +356,7 @@ func (l *link) Frame(frame *pb.ServerFrame) error {
 }
 
 func (l *link) Confirmed(lease session.Lease) {
-	l.k.life.confirmed()
+	l.k.life.refresh()
 	l.k.locks.confirmed(lease)
 }
 

@@ -66,7 +66,7 @@ func Schema(schemaJSON string) HandleOption { return func(h *commandHandler) { h
 func (h CommandHandle[Args, Result]) Handle(
 	k *Client, fn func(ctx context.Context, args Args) (Result, error), options ...HandleOption,
 ) (remove func(), err error) {
-	handler := &commandHandler{run: func(ctx context.Context, payload []byte) (encode func() ([]byte, error), err error) {
+	run := func(ctx context.Context, payload []byte) (encode func() ([]byte, error), err error) {
 		args := new(Args)
 		if len(payload) > 0 {
 			if args, err = decode.JSON[Args](payload); err != nil {
@@ -75,11 +75,8 @@ func (h CommandHandle[Args, Result]) Handle(
 		}
 		result, err := fn(ctx, *args)
 		return func() ([]byte, error) { return encodeJSON(result) }, err
-	}}
-	for _, option := range options {
-		option(handler)
 	}
-	return k.registered(k.commands.handle(h.name, handler))
+	return k.registered(k.commands.handle(h.name, new(applied(commandHandler{run: run}, options))))
 }
 
 // registered logs a failed registration, because programs tend to drop that error. The function that it returns is
@@ -194,15 +191,11 @@ type Answer[Result any] struct {
 func (h CommandHandle[Args, Result]) Send(
 	ctx context.Context, k *Client, target Target, args Args, options ...SendOption,
 ) ([]Answer[Result], error) {
-	var how sending
-	for _, option := range options {
-		option(&how)
-	}
 	argsJSON, err := encodeJSON(args)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Code(err), "the arguments of %s: %s", h.name, err.(*Error).Message)
 	}
-	sent, err := k.send(ctx, h.name, target, string(argsJSON), how)
+	sent, err := k.send(ctx, h.name, target, string(argsJSON), applied(sending{}, options))
 	if err != nil {
 		return nil, err
 	}

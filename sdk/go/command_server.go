@@ -86,9 +86,6 @@ func (c *commands) handle(name string, handler *commandHandler) (remove func(), 
 	if size > limits.CommandListBytes {
 		return nil, fault.New(fault.TooLarge, "with %s, the descriptions and schemas of all commands exceed %d bytes", name, limits.CommandListBytes)
 	}
-	if c.handlers == nil {
-		c.handlers = map[string]*commandHandler{}
-	}
 	c.handlers[name] = handler
 	c.announce()
 	return func() {
@@ -212,9 +209,6 @@ func (run *execution) restartTimer() {
 }
 
 func (c *commands) start(run *execution, command *pb.Command) {
-	if c.known == nil {
-		c.known, c.active = map[string]*execution{}, map[*execution]bool{}
-	}
 	c.known[run.key] = run
 	handler := c.handlers[command.Kind]
 	if handler == nil {

@@ -48,11 +48,6 @@ func fitReasons(configs []*pb.HeldConfig) {
 	}
 }
 
-// ackValue reports on a config outside a push.
-func (c *configs) ackValue(e *entry) {
-	c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e})
-}
-
 // reportValues reports on configs whose pushes have been answered or left open.
 func (c *configs) reportValues(entries []*entry) {
 	for _, e := range entries {

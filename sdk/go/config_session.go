@@ -49,7 +49,7 @@ func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 			c.sendTypes(e)
 		}
 		if e.held != nil && e.state != e.helloState {
-			c.ackValue(e) // Its callbacks ended between hello and welcome.
+			c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e}) // Its callbacks ended between hello and welcome.
 		}
 	}
 	c.answer(&pb.SubscribeResult{Refused: welcome.Refused, Absent: welcome.Absent, Current: welcome.Current})

@@ -90,7 +90,7 @@ func (p *Peers) PickAny() (Instance, error) { return found(p.view().pickAny()) }
 // PickN returns up to n instances, spread over zones, hosts and ports. Without a key it prefers the less loaded.
 // With a key in a role with slots, it begins with the holder of the key's slot.
 func (p *Peers) PickN(n int, options ...PickOption) []Instance {
-	return p.view().pickMany(questionOf(n, options))
+	return p.view().pickMany(applied(Question{Count: n}, options))
 }
 
 // Slots returns how many slots the role has, or 0.
@@ -232,9 +232,6 @@ func (d *discovery) follow(role string, p *Peers) error {
 	defer d.mu.Unlock()
 	if d.k.ctx.Err() != nil {
 		return context.Cause(d.k.ctx)
-	}
-	if d.roles == nil {
-		d.roles = map[string]*followed{}
 	}
 	f := d.roles[role]
 	if f == nil {

@@ -23,11 +23,11 @@ type handlers struct {
 	k       *Client
 	running work.Group   // tasks, until their outcome is reported
 	choices atomic.Int32 // the number of strategy calls that are running
+	serving sync.Once
 
 	mu      sync.Mutex
 	all     []*eventHandler
 	changed work.Signal
-	serving bool
 	stopped bool
 	tasks   map[string]*task
 	lists   map[string]*Peers // the peer lists of the roles that strategies were asked about
@@ -71,10 +71,7 @@ func (h *handlers) add(handler *eventHandler) (remove func(), err error) {
 	}
 	h.all = append(h.all, handler)
 	h.changed.Fire()
-	if !h.serving {
-		h.serving, h.tasks, h.lists = true, map[string]*task{}, map[string]*Peers{}
-		h.k.group.Go(h.serve)
-	}
+	h.serving.Do(func() { h.k.group.Go(h.serve) })
 	return func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()

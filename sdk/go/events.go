@@ -109,7 +109,7 @@ func (k *Client) Ask(ctx context.Context, role, strategy string, n int, options 
 	if n < 0 {
 		return nil, fault.Invalid("cannot ask for %d instances", n)
 	}
-	q := questionOf(n, options)
+	q := applied(Question{}, options)
 	question := &pb.StrategyQuestion{Role: role, Strategy: strategy, Count: uint32(min(n, math.MaxInt32)), Near: q.Near, Except: q.Except}
 	if q.HasKey {
 		question.Key = &q.Key

@@ -107,13 +107,6 @@ func WithLease(lease LeaseID) KVOption { return func(o *kvOptions) { o.lease = l
 // WithPrevious makes a put, a delete or a watch give the entries as they were before.
 func WithPrevious() KVOption { return func(o *kvOptions) { o.previous = true } }
 
-func kvOptionsOf(options []KVOption) (o kvOptions) {
-	for _, option := range options {
-		option(&o)
-	}
-	return o
-}
-
 // allow returns an error unless o equals taken, which is a copy of o with only the options that the call supports.
 func (o kvOptions) allow(call string, taken kvOptions) error {
 	if o != taken {
@@ -214,7 +207,7 @@ type Op struct {
 
 // OpPut is [KV.Put] in a transaction.
 func OpPut(key string, value []byte, options ...KVOption) Op {
-	o := kvOptionsOf(options)
+	o := applied(kvOptions{}, options)
 	// The value is copied, because a frame may still be queued when its call has timed out.
 	put := &pb.PutRequest{Key: []byte(key), Value: append([]byte(nil), value...), Lease: int64(o.lease), PrevKv: o.previous}
 	return Op{&pb.Operation{Body: &pb.Operation_Put{Put: put}}, o.allow("a put", kvOptions{lease: o.lease, previous: o.previous})}
@@ -222,14 +215,14 @@ func OpPut(key string, value []byte, options ...KVOption) Op {
 
 // OpDelete is [KV.Delete] in a transaction.
 func OpDelete(keys Keys, options ...KVOption) Op {
-	o := kvOptionsOf(options)
+	o := applied(kvOptions{}, options)
 	remove := &pb.DeleteRequest{Key: []byte(keys.from), RangeEnd: []byte(keys.to), PrevKv: o.previous}
 	return Op{&pb.Operation{Body: &pb.Operation_Delete{Delete: remove}}, o.allow("a delete", kvOptions{previous: o.previous})}
 }
 
 // OpRange is [KV.Range] in a transaction. It reads one page.
 func OpRange(keys Keys, options ...KVOption) Op {
-	o := kvOptionsOf(options)
+	o := applied(kvOptions{}, options)
 	read := &pb.RangeRequest{
 		Key: []byte(keys.from), RangeEnd: []byte(keys.to), Limit: o.read.limit, Revision: o.read.revision,
 		KeysOnly: o.read.keysOnly, CountOnly: o.read.countOnly, Serializable: o.read.stale,

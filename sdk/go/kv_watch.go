@@ -70,7 +70,7 @@ type watch struct {
 }
 
 func (kv KV) open(ctx context.Context, keys Keys, revision uint64, options []KVOption) (*watch, error) {
-	o := kvOptionsOf(options)
+	o := applied(kvOptions{}, options)
 	if err := o.allow("a watch", kvOptions{previous: o.previous}); err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func (kv KV) open(ctx context.Context, keys Keys, revision uint64, options []KVO
 	defer cancel()
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.wait(opening, func() bool { return w.isOpen || w.err != nil })
+	w.changed.Await(opening, &w.mu, func() bool { return w.isOpen || w.err != nil })
 	if !w.isOpen {
 		w.close()
 		if w.err != nil {
@@ -92,19 +92,6 @@ func (kv KV) open(ctx context.Context, keys Keys, revision uint64, options []KVO
 		return nil, fault.Ended(opening, "no keeper opened the watch in time")
 	}
 	return w, nil
-}
-
-// wait releases the mutex until isOver holds or ctx ends.
-func (w *watch) wait(ctx context.Context, isOver func() bool) {
-	for !isOver() && ctx.Err() == nil {
-		changed := w.changed.Next()
-		w.mu.Unlock()
-		select {
-		case <-changed:
-		case <-ctx.Done():
-		}
-		w.mu.Lock()
-	}
 }
 
 // follow keeps the watch's call open. If too many changes are unread, it cancels the call, and sends a new one when the
@@ -124,7 +111,7 @@ func (w *watch) follow() {
 		pause()
 		w.mu.Lock()
 		if isPaused {
-			w.wait(ctx, func() bool { return len(w.unread) == 0 })
+			w.changed.Await(ctx, &w.mu, func() bool { return len(w.unread) == 0 })
 		}
 		if !isPaused || ctx.Err() != nil {
 			if w.ctx.Err() != nil {
@@ -184,7 +171,7 @@ func (c Change) size() int {
 func (w *watch) read() (Change, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.wait(w.ctx, func() bool { return len(w.unread) > 0 || w.err != nil })
+	w.changed.Await(w.ctx, &w.mu, func() bool { return len(w.unread) > 0 || w.err != nil })
 	if w.ctx.Err() != nil {
 		return Change{}, fault.Ended(w.ctx, "the deadline of the watch has passed")
 	} else if len(w.unread) == 0 {

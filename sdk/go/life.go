@@ -248,17 +248,11 @@ func (l *life) explainStandby() {
 	}
 }
 
-func (l *life) confirmed() {
+// refresh is update for a caller without the mutex.
+func (l *life) refresh() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.update()
-}
-
-// wake makes Run read its goal again.
-func (l *life) wake() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.changed.Fire()
 }
 
 func (l *life) startAlone() {

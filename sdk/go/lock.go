@@ -77,9 +77,6 @@ type lockQueue struct {
 // queue waits for this goroutine's turn at the lock. After a success the caller must call release.
 func (l *locks) queue(ctx context.Context, name string) (*lockQueue, error) {
 	l.mu.Lock()
-	if l.byName == nil {
-		l.byName = map[string]*lockQueue{}
-	}
 	q := l.byName[name]
 	if q == nil {
 		q = &lockQueue{semaphore: make(chan struct{}, 1)}

@@ -14,6 +14,14 @@ type Option func(*options)
 
 type options struct{ settings.Given }
 
+// applied returns value with the options applied to it, in order.
+func applied[T any, Option ~func(*T)](value T, options []Option) T {
+	for _, option := range options {
+		option(&value)
+	}
+	return value
+}
+
 // WithCluster names the cluster of the process, in place of KEEPER_CLUSTER. One of the two is required.
 func WithCluster(cluster string) Option { return func(o *options) { o.Cluster = cluster } }
 

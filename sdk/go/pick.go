@@ -108,14 +108,6 @@ func Near(labels map[string]string) PickOption { return func(q *Question) { q.Ne
 // Except leaves out the instances that have all these labels. Without a label it leaves out none.
 func Except(labels map[string]string) PickOption { return func(q *Question) { q.Except = labels } }
 
-func questionOf(count int, options []PickOption) Question {
-	q := Question{Count: count}
-	for _, option := range options {
-		option(&q)
-	}
-	return q
-}
-
 // view is a role at one moment. It never changes.
 type view struct {
 	all       []*listed // by name

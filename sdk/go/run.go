@@ -95,6 +95,7 @@ type Run struct {
 // newRun returns a run whose contexts have the values of ctx, but do not end with it.
 func newRun(ctx context.Context, slot Slot) *Run {
 	r := &Run{slot: slot, ready: make(chan struct{}), drain: make(chan struct{}), began: time.Now()}
+	r.progress.grown = make(chan struct{}, 1)
 	r.markReady, r.beginDrain = sync.OnceFunc(func() { close(r.ready) }), sync.OnceFunc(func() { close(r.drain) })
 	r.stopCtx, r.cancelStop = context.WithCancelCause(context.WithoutCancel(ctx))
 	inner, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
@@ -130,24 +131,16 @@ func (r *Run) StopContext() context.Context {
 type progress struct {
 	mu    sync.Mutex
 	share float64
-	grown work.Signal
+	grown chan struct{} // holds at most one signal
 }
 
-func (p *progress) advance(share float64) (grew bool) {
+func (p *progress) advance(share float64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if share = min(share, 1); share > p.share {
 		p.share = share
-		p.grown.Fire()
-		return true
+		work.Offer(p.grown, struct{}{})
 	}
-	return false
-}
-
-func (p *progress) next() <-chan struct{} {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.grown.Next()
 }
 
 func (p *progress) reset() {

@@ -21,7 +21,7 @@ func (l *life) run(c *caller) error {
 	l.k.commands.admit(true)
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	defer context.AfterFunc(c.ctx, l.wake)()
+	defer context.AfterFunc(c.ctx, l.refresh)()
 	for {
 		switch s := l.state.(type) {
 		case standby:
@@ -241,7 +241,7 @@ func (l *life) step(r *Run, end <-chan struct{}, limit time.Duration, interrupts
 	if r.slot.hold != nil && interrupts != nil {
 		slotEnded = r.slot.hold.ended
 	}
-	for grown := r.progress.next(); interrupts == nil || !interrupts(l.goal()); {
+	for interrupts == nil || !interrupts(l.goal()) {
 		// -1 means that there is no outcome yet.
 		changed, result := l.changed.Next(), outcome(-1)
 		l.mu.Unlock()
@@ -252,8 +252,8 @@ func (l *life) step(r *Run, end <-chan struct{}, limit time.Duration, interrupts
 			r.returned, result = nil, returned
 		case <-timeout:
 			result = expired
-		case <-grown:
-			if grown = r.progress.next(); limit > 0 {
+		case <-r.progress.grown:
+			if limit > 0 {
 				timeout = time.After(limit)
 			}
 		case <-changed:

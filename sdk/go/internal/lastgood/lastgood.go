@@ -44,6 +44,10 @@ type State struct {
 	Selectors map[string][]string `json:"selectors,omitempty"`
 }
 
+func emptyState() State {
+	return State{Configs: map[string]*Value{}, Roles: map[string]*List{}, Selectors: map[string][]string{}}
+}
+
 // TrimConfigs drops the oldest values that are not in use, until at most limit values are left.
 func (s *State) TrimConfigs(limit int, isUsed func(name string) bool) {
 	if len(s.Configs) <= limit {
@@ -153,7 +157,7 @@ type Store struct {
 
 // Open reads the file of a process. It logs and ignores a file that it cannot read.
 func Open(s *settings.Settings) *Store {
-	store := &Store{settings: s, log: s.Log, lists: map[string]func() *List{}}
+	store := &Store{settings: s, log: s.Log, state: emptyState(), lists: map[string]func() *List{}}
 	if s.StateDir != "" {
 		store.path = filepath.Join(s.StateDir, fileName(s))
 		// NewCipher fails if no key is set, and seal then stays nil.
@@ -163,18 +167,9 @@ func Open(s *settings.Settings) *Store {
 		err := store.read()
 		store.Found = err == nil
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			store.state = State{}
+			store.state = emptyState()
 			s.Log.Warn("ignoring the last good values", "file", store.path, "error", err)
 		}
-	}
-	if store.state.Configs == nil {
-		store.state.Configs = map[string]*Value{}
-	}
-	if store.state.Roles == nil {
-		store.state.Roles = map[string]*List{}
-	}
-	if store.state.Selectors == nil {
-		store.state.Selectors = map[string][]string{}
 	}
 	store.written = maps.Clone(store.state.Configs)
 	store.fitRun()

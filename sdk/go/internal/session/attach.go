@@ -130,7 +130,7 @@ func (s *Session) serve(st *Stream) {
 	}
 	s.broken = st.endpoint
 	s.mu.Lock()
-	s.stopPulse()
+	s.heartbeats.timer.Stop()
 	s.live, s.status.Live, s.status.Err = nil, false, err
 	ended, leaving := s.status.Ended, s.leaving
 	s.changed.Fire()

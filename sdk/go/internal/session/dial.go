@@ -81,15 +81,10 @@ func (st *Stream) Context() context.Context { return st.ctx }
 func (st *Stream) write() {
 	for {
 		st.mu.Lock()
+		st.queued.Await(st.ctx, &st.mu, func() bool { return len(st.queue) > 0 })
 		if len(st.queue) == 0 {
-			queued := st.queued.Next()
 			st.mu.Unlock()
-			select {
-			case <-queued:
-				continue
-			case <-st.ctx.Done():
-				return
-			}
+			return
 		}
 		frame := st.queue[0]
 		st.queue[0], st.queue = nil, st.queue[1:]

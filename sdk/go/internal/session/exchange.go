@@ -185,10 +185,7 @@ func (s *Session) replies(replies []*pb.Reply) (err error) {
 	defer s.mu.Unlock()
 	for _, reply := range replies {
 		// A reply that nobody waits for finds a nil channel, and is dropped.
-		select {
-		case s.exchange.requests[reply.Sequence] <- reply:
-		default:
-		}
+		work.Offer(s.exchange.requests[reply.Sequence], reply)
 		err = s.checkFailing(reply.Error)
 	}
 	return err
@@ -371,17 +368,10 @@ func (s *Session) results(results []*pb.Result) (err error) {
 			if open.part != nil {
 				open.part(result)
 			}
-			offer(open.received, struct{}{})
+			work.Offer(open.received, struct{}{})
 		default:
-			offer(open.result, result)
+			work.Offer(open.result, result)
 		}
 	}
 	return err
-}
-
-func offer[T any](to chan T, value T) {
-	select {
-	case to <- value:
-	default:
-	}
 }

@@ -132,10 +132,6 @@ func (s *Session) startPulse(welcome *pb.Welcome) {
 	s.schedule()
 }
 
-func (s *Session) stopPulse() {
-	s.heartbeats.timer.Stop()
-}
-
 // adopt takes the times that the keeper sets. A value of 0 leaves a time as it is.
 func (p *heartbeats) adopt(intervalMs, reconnectMs uint32) {
 	if intervalMs > 0 {

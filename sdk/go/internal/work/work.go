@@ -123,11 +123,32 @@ func (s *Signal) Next() <-chan struct{} {
 	return s.next
 }
 
+// Await releases the owner's mutex until isOver holds or ctx ends.
+func (s *Signal) Await(ctx context.Context, mu *sync.Mutex, isOver func() bool) {
+	for !isOver() && ctx.Err() == nil {
+		changed := s.Next()
+		mu.Unlock()
+		select {
+		case <-changed:
+		case <-ctx.Done():
+		}
+		mu.Lock()
+	}
+}
+
 // Fire wakes all waiters.
 func (s *Signal) Fire() {
 	if s.next != nil {
 		close(s.next)
 		s.next = nil
+	}
+}
+
+// Offer sends a value if the channel has room for it.
+func Offer[T any](to chan<- T, value T) {
+	select {
+	case to <- value:
+	default:
 	}
 }
 
