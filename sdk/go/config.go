@@ -5,9 +5,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"example.com/keeper/internal/decode"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
 	"example.com/keeper/internal/session"
 	"example.com/keeper/internal/settings"
 )
@@ -162,8 +162,8 @@ func (k *Client) Settled(ctx context.Context) error {
 
 // watcher is one call of Watch.
 type watcher struct {
-	name  string
-	nodes []decode.Node // the keys that its type takes
+	name string
+	keys *pb.ConfigType // the keys that its type takes
 	// decode runs user code: the service's decoder, or the defaults and the unmarshal methods of the type.
 	decode       decodeFunc
 	decodeWithin func(size int) time.Duration

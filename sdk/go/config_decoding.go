@@ -83,7 +83,7 @@ func (how decoding[T]) watcher(name string, log *slog.Logger) (*watcher, error) 
 			return nil, err
 		}
 		warnings := &warningLog{log: log, logged: map[decode.Warning]bool{}}
-		w.nodes, w.decode = decode.Describe[T](), how.builtIn(warnings)
+		w.keys, w.decode = decode.Describe[T](), how.builtIn(warnings)
 		w.decodeWithin = func(int) time.Duration { return limits.Decoding }
 		return w, nil
 	}
@@ -94,7 +94,7 @@ func (how decoding[T]) watcher(name string, log *slog.Logger) (*watcher, error) 
 		return nil, errors.New("WithDefaults and WithUnit are for the built-in decoder: set defaults and units in the function of WithDecoder")
 	}
 	// Only the function knows which keys it reads, so the process counts as taking all.
-	w.nodes, w.decode = decode.Describe[any](), ownDecoder(*how.own, log)
+	w.keys, w.decode = decode.Describe[any](), ownDecoder(*how.own, log)
 	w.decodeWithin = func(size int) time.Duration { return limits.Validation + time.Duration(size>>20)*limits.DecodingPerMiB }
 	return w, nil
 }

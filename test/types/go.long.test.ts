@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -113,7 +113,8 @@ func main() {
 	fmt.Println(string(text), err)
 	room, warnings, err := decode.Config[PushRoom](data, nil, nil, "")
 	fmt.Println(*room, warnings, err)
-	fmt.Println(decode.Describe[PushRoom](), decode.Describe[PushList]())
+	text, _ = json.Marshal([]any{decode.Describe[PushRoom]().Nodes, decode.Describe[PushList]().Nodes})
+	fmt.Println(string(text))
 }
 `
 
@@ -134,18 +135,26 @@ test.skipIf(!hasGo)(
     const files = {
       // The path lets the program import the SDK's internal packages.
       'go.mod': `module example.com/keeper/x\ngo 1.27.0\nrequire example.com/keeper v0.0.0\nreplace example.com/keeper => ${sdk}\n`,
+      'go.sum': await readFile(join(sdk, 'go.sum')),
       'configs.go': goOf(compileTree(source), source, 'main').text,
       'main.go': throughSdk,
     }
     for (const [path, content] of Object.entries(files)) await writeFile(join(folder, path), content)
     expect((await run('gofmt', ['-d', '.'], { cwd: folder })).stdout).toBe('')
-    const [standard = '', ...rest] = (
-      await go(['run', '.', JSON.stringify(value)], folder, { CGO_ENABLED: '0' })
+    const [standard = '', decoded, described = ''] = (
+      await go(['run', '-mod=mod', '.', JSON.stringify(value)], folder, { CGO_ENABLED: '0' })
     ).split('\n')
     expect(JSON.parse(standard.replace(/ <nil>$/, ''))).toEqual(value)
-    expect(rest).toEqual([
-      '{1m30s {1.5s} map[/a:5s]} [] <nil>',
-      '[{1 [{[idle] 1 false} {[pool] 2 false} {[timeouts] 3 false}] 0 false} {0 [] 0 false} {1 [{[wait] 1 false}] 0 false} {2 [] 1 false}] [{3 [] 1 false} {0 [] 0 false}]',
+    expect(decoded).toBe('{1m30s {1.5s} map[/a:5s]} [] <nil>')
+    const field = (key: string, node: number) => ({ keys: [key], node })
+    expect(JSON.parse(described)).toEqual([
+      [
+        { kind: 1, fields: [field('idle', 1), field('pool', 2), field('timeouts', 3)] },
+        {},
+        { kind: 1, fields: [field('wait', 1)] },
+        { kind: 2, element: 1 },
+      ],
+      [{ kind: 3, element: 1 }, {}],
     ])
   },
 )

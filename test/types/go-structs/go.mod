@@ -10,4 +10,6 @@ require (
 	gopkg.in/yaml.v3 v3.0.1
 )
 
+require google.golang.org/protobuf v1.36.12 // indirect
+
 replace example.com/keeper => ../../../sdk/go

@@ -5,30 +5,33 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"example.com/keeper/internal/pb"
 )
 
 // drawn writes a table of nodes as one expression. ^ stands for a node that contains itself, and ~ marks an inferred one.
-func drawn(nodes []Node, at int, open map[int]bool) string {
+func drawn(d *description, at uint32, open map[uint32]bool) string {
 	if open[at] {
 		return "^"
 	}
 	open[at] = true
 	defer delete(open, at)
 	var parts []string
-	for _, field := range nodes[at].Fields {
-		parts = append(parts, strings.Join(field.Keys, "|")+map[bool]string{true: "?"}[field.Spare]+":"+drawn(nodes, field.Node, open))
+	for _, field := range d.Nodes[at].Fields {
+		parts = append(parts, strings.Join(field.Keys, "|")+map[bool]string{true: "?"}[field.Spare]+":"+drawn(d, field.Node, open))
 	}
-	switch node := nodes[at]; node.Kind {
-	case Whole:
+	switch node := d.Nodes[at]; node.Kind {
+	case pb.TypeKind_TYPE_KIND_WHOLE:
+		if d.isBareDuration(at) {
+			return "ns"
+		}
 		return "_"
-	case Duration:
-		return "ns"
-	case List:
-		return "[" + drawn(nodes, node.Element, open) + "]"
-	case Map:
-		parts = append(parts, "*:"+drawn(nodes, node.Element, open))
+	case pb.TypeKind_TYPE_KIND_LIST:
+		return "[" + drawn(d, node.Element, open) + "]"
+	case pb.TypeKind_TYPE_KIND_MAP:
+		parts = append(parts, "*:"+drawn(d, node.Element, open))
 	}
-	return map[bool]string{true: "~"}[nodes[at].Inferred] + "{" + strings.Join(parts, " ") + "}"
+	return map[bool]string{true: "~"}[d.Nodes[at].Inferred] + "{" + strings.Join(parts, " ") + "}"
 }
 
 type keeperSeconds time.Duration
@@ -63,10 +66,10 @@ func TestDescribe(t *testing.T) {
 	}
 	const want = "{Server?:{http_port|Port:_} http_port|Port:_ max_conns|MaxConns:_ idle:ns children:[^] Raw:_ ByHand:~{idle:_ ports:[_]} " +
 		"Released:{idle:_ inner:{http_port|Port:_}} *:ns}"
-	if got := drawn(Describe[tree](), 0, map[int]bool{}); got != want {
+	if got := drawn(describe[tree](), 0, map[uint32]bool{}); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}
-	if first, second := Describe[tree](), Describe[tree](); &first[0] != &second[0] {
+	if first, second := Describe[tree](), Describe[tree](); first != second {
 		t.Error("the description is not cached")
 	}
 	expect[released](t, map[string]string{`{"idle":1.5,"inner":{"port":"80"}}`: "{1.5s {80}} ! …", `{}`: "/idle: it is missing"})

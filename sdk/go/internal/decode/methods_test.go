@@ -61,7 +61,7 @@ func TestAStructThatUnmarshalsItselfIsDescribedByItsTaggedFields(t *testing.T) {
 		Other *client  `yaml:"other"`
 	}
 	const want = "~{match:_ Pool?:~{size:_} other:~{retries:_ follow:_} size:_}"
-	if got := drawn(Describe[probe](), 0, map[int]bool{}); got != want {
+	if got := drawn(describe[probe](), 0, map[uint32]bool{}); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"example.com/keeper/internal/pb"
 )
 
 // anyStep stands in a path for each item of a list and each key of a map.
@@ -78,38 +80,47 @@ func Check[T any](units Units) error {
 		if one.Unit <= 0 {
 			return fmt.Errorf("the unit of %s must be positive, such as time.Second", one.Path)
 		}
-		if steps := stepsOf(one.Path); len(steps) > 0 && !leadsToDuration(plain.nodes, steps) {
+		if steps := stepsOf(one.Path); len(steps) > 0 && !plain.leadsToDuration(steps) {
 			return fmt.Errorf("no time.Duration without a unit is at or below %s: expected a path such as /routes/*/timeout", one.Path)
 		}
 	}
 	return nil
 }
 
-func leadsToDuration(nodes []Node, steps []string) bool {
-	at := 0
+func (d *description) leadsToDuration(steps []string) bool {
+	var at uint32
 	for _, step := range steps {
-		node := nodes[at]
-		found := slices.IndexFunc(node.Fields, func(f Field) bool {
+		node := d.Nodes[at]
+		found := slices.IndexFunc(node.Fields, func(f *pb.TypeField) bool {
 			return slices.ContainsFunc(f.Keys, func(key string) bool { return strings.EqualFold(key, step) })
 		})
 		switch {
 		case found >= 0:
 			at = node.Fields[found].Node
-		case step == anyStep && (node.Kind == List || node.Kind == Map):
+		case step == anyStep && hasElement(node):
 			at = node.Element
 		default:
 			return false
 		}
 	}
-	return hasDuration(nodes, at, map[int]bool{})
+	return d.hasDuration(at, map[uint32]bool{})
 }
 
-func hasDuration(nodes []Node, at int, seen map[int]bool) bool {
+func (d *description) hasDuration(at uint32, seen map[uint32]bool) bool {
 	if seen[at] {
 		return false
 	}
 	seen[at] = true
-	node := nodes[at]
-	return node.Kind == Duration || (node.Kind == List || node.Kind == Map) && hasDuration(nodes, node.Element, seen) ||
-		slices.ContainsFunc(node.Fields, func(f Field) bool { return hasDuration(nodes, f.Node, seen) })
+	node := d.Nodes[at]
+	return d.isBareDuration(at) || hasElement(node) && d.hasDuration(node.Element, seen) ||
+		slices.ContainsFunc(node.Fields, func(f *pb.TypeField) bool { return d.hasDuration(f.Node, seen) })
+}
+
+func hasElement(node *pb.TypeNode) bool {
+	return node.Kind == pb.TypeKind_TYPE_KIND_LIST || node.Kind == pb.TypeKind_TYPE_KIND_MAP
+}
+
+func (d *description) isBareDuration(at uint32) bool {
+	index, isUsed := d.known[bareDuration]
+	return isUsed && at == index
 }
