@@ -11,16 +11,10 @@ export async function acquireLock(
   use.check()
   checkWait(options)
   if (typeof name !== 'string' || name === '') throw invalidArgument(`a lock's name is ${shown(name)}, not text`)
-  const ended = new AbortController()
-  const forget = use.untilEnd((reason) => reason && ended.abort(reason))
-  const signal = options.signal ? AbortSignal.any([options.signal, ended.signal]) : ended.signal
-  try {
+  return await use.abortable(options.signal, async (signal) => {
     const lock = await use.client.control.locks.acquire(name, signal)
-    ended.signal.addEventListener('abort', () => void lock.release())
+    const forget = use.untilEnd((reason) => reason && void lock.release())
     lock.signal.addEventListener('abort', forget)
     return lock
-  } catch (error) {
-    forget()
-    throw error
-  }
+  })
 }

@@ -281,9 +281,7 @@ export class Keeper {
     const { strategy } = options
     const { discovery } = this.#parts.client.control
     if (strategy !== undefined && typeof strategy !== 'string') checkFunction('strategy', strategy)
-    const peers = await (typeof strategy === 'string'
-      ? discovery.discoverBy(this.#use, role, strategy)
-      : discovery.discover(this.#use, role, strategy))
+    const peers = await discovery.discover(this.#use, role, strategy)
     const { onChange } = peers
     peers.onChange = (callback) => this.#use.untilEnd(onChange(callback))
     return peers

@@ -7,7 +7,7 @@ import { PeerList, peersOf } from './control/peer-list.js'
 import { hash, mix, slotOf } from './control/pick.js'
 import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
 import { isLater } from './core/config-version.js'
-import { ofBrief, ofDelta } from './core/delta.js'
+import { expandDelta } from './core/delta.js'
 import { aliveMs } from './core/liveness.js'
 import { processValues } from './core/process-values.js'
 import { hashOf } from './core/values.js'
@@ -108,7 +108,7 @@ test.each(vectors('deltas').cases)('delta: $name', ({ base, pushRevision, change
   const [delta, check] = [given.delta, given.check ?? ''].map((text) => Buffer.from(text, 'base64'))
   const [change] = received({ push: { changes: [{ ...given, delta, check }] } }).push.changes
   const held = base === null ? undefined : { bytes: Buffer.from(base), hash: hashOf(Buffer.from(base)) }
-  const resolve = () => (check.length > 0 ? ofBrief(change, held, String(pushRevision)) : ofDelta(change, held))
+  const resolve = () => expandDelta(change, held, String(pushRevision))
   if (result === null) return expect(resolve).toThrow(expect.objectContaining({ code: 'E_FRAME_GARBAGE' }))
   const { value, hash, revision } = resolve()
   expect({ value: value.toString(), hash, revision: Number(revision) }).toEqual(result)

@@ -138,13 +138,9 @@ export class Discovery {
    * As `Keeper.discover`. While no keeper answers, it uses the list of an earlier run, if there is one. Rejects with
    * E_BAD_NAME, E_FENCED, and E_TIMEOUT when no keeper sends the list.
    */
-  async discover(user: object, role: string, strategy?: Strategy): Promise<Peers> {
-    return peersOf(await this.list(user, role), this.#deps.runtime, strategy)
-  }
-
-  /** As `Keeper.discover` with a strategy's name. */
-  async discoverBy(user: object, role: string, strategy: string): Promise<AskedPeers> {
+  async discover(user: object, role: string, strategy?: string | Strategy): Promise<Peers | AskedPeers> {
     const list = await this.list(user, role)
+    if (typeof strategy !== 'string') return peersOf(list, this.#deps.runtime, strategy)
     return askedPeersOf(list, (ask) => this.#askStrategy({ role, strategy, ...ask }))
   }
 

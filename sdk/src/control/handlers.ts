@@ -203,27 +203,22 @@ export class Handlers {
   /** Runs the matching handlers that have not completed `event`. Returns the first failure's reason, if any. */
   async #runDue(task: string, attempt: number, event: WireEvent, done: Set<Handler>): Promise<string | undefined> {
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
-    const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
+    const failureOf = async (handler: Handler): Promise<string | undefined> => {
+      try {
+        await this.#deps.scope.run({ task, attempt }, () => handler.run(event))
+        done.add(handler)
+        return undefined
+      } catch (error) {
+        this.#deps.log.warn(
+          { error, event: event.id },
+          `keeper: a handler of ${event.kind} failed: ${messageOf(error)}`,
+        )
+        return cutReason(messageOf(error)) || 'it failed without a reason'
+      }
+    }
+    const failures = await Promise.all(due.map(failureOf))
     // If no handler matches any more, the attempt fails, so that another process can handle the event.
     return due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
-  }
-
-  /** Runs one handler. Returns the reason of a failure, or undefined on success. */
-  async #run(
-    handler: Handler,
-    task: string,
-    attempt: number,
-    event: WireEvent,
-    done: Set<Handler>,
-  ): Promise<string | undefined> {
-    try {
-      await this.#deps.scope.run({ task, attempt }, () => handler.run(event))
-      done.add(handler)
-      return undefined
-    } catch (error) {
-      this.#deps.log.warn({ error, event: event.id }, `keeper: a handler of ${event.kind} failed: ${messageOf(error)}`)
-      return cutReason(messageOf(error)) || 'it failed without a reason'
-    }
   }
 }
 

@@ -3,7 +3,7 @@ import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { Acks } from './acks.js'
 import type { SubscribeOutcome } from './config-set.js'
 import { isLater, type Position } from './config-version.js'
-import { ofBrief, ofDelta } from './delta.js'
+import { expandDelta } from './delta.js'
 import type { Entry, Prepared } from './entry.js'
 import { Feed, type FeedDeps } from './feed.js'
 import { Swapper } from './swapper.js'
@@ -109,9 +109,7 @@ export class Applier {
     if (change.delta.length === 0) return change
     const entry = this.#entryOf(change)
     // The base may be a last good value that the hello reported, and that the process does not use yet.
-    const held = entry?.held ?? entry?.good
-    // A brief delta has `check`, the first bytes of the new hash, in place of the two whole hashes.
-    const whole = change.check.length > 0 ? ofBrief(change, held, push.revision) : ofDelta(change, held)
+    const whole = expandDelta(change, entry?.held ?? entry?.good, push.revision)
     this.#checked.add(whole)
     return whole
   }

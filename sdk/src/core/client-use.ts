@@ -41,16 +41,22 @@ export class ClientUse {
   }
 
   /** As `Control.call`. The call also ends with `end`. */
-  readonly call: Caller = async (method, request, options) => {
+  readonly call: Caller = (method, request, options) =>
+    this.abortable(options?.signal, (signal) => this.client.control.call(method, request, { ...options, signal }))
+
+  /** Runs a wait with a signal that aborts with `given`, and with `end`. */
+  async abortable<Result>(
+    given: AbortSignal | undefined,
+    wait: (signal: AbortSignal) => Promise<Result>,
+  ): Promise<Result> {
     this.check()
     const over = new AbortController()
-    const given = options?.signal
     given?.throwIfAborted()
     const onAbort = (): void => over.abort(given?.reason)
     given?.addEventListener('abort', onAbort, { once: true })
     const forget = this.untilEnd((reason) => reason && over.abort(reason))
     try {
-      return await this.client.control.call(method, request, { ...options, signal: over.signal })
+      return await wait(over.signal)
     } finally {
       given?.removeEventListener('abort', onAbort)
       forget()

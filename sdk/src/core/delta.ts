@@ -6,41 +6,29 @@ import { hashOf } from './values.js'
 
 const CHECK_BYTES_MIN = 8
 
-/** Expands a delta to the full value. Throws E_FRAME_GARBAGE if `held`, the current value, is not the delta's base. */
-export function ofDelta(change: ConfigChange__Output, held: ConfigVersion | undefined): ConfigChange__Output {
-  const { hash, baseHash, delta } = change
-  // The process already has the new value.
-  if (held?.hash === hash) return withValue(change, held.bytes, hash)
-  const value = held?.hash === baseHash ? applyDelta(held.bytes, delta) : undefined
-  return checked(change, value, hash)
-}
-
-/** As `ofDelta`, for the brief form, which omits the base's hash and has only a prefix of the new hash in `check`. */
-export function ofBrief(
+/**
+ * Expands a delta to the full value. Throws E_FRAME_GARBAGE if `held`, the current value, is not the delta's base. The
+ * brief form omits the base's hash, and has only a prefix of the new hash in `check`.
+ */
+export function expandDelta(
   change: ConfigChange__Output,
   held: ConfigVersion | undefined,
   pushRevision: string,
 ): ConfigChange__Output {
-  if (change.check.length < CHECK_BYTES_MIN) throw garbage(`for ${change.name} with too short a check`)
-  const check = change.check.toString('hex')
-  const whole = {
-    ...change,
-    revision: change.revision === '0' ? pushRevision : change.revision,
-    check: Buffer.alloc(0),
+  const { name, check } = change
+  const isBrief = check.length > 0
+  if (isBrief && check.length < CHECK_BYTES_MIN) throw garbage(`for ${name} with too short a check`)
+  const isNew = (hash: string): boolean => (isBrief ? hash.startsWith(check.toString('hex')) : hash === change.hash)
+  const revision = isBrief && change.revision === '0' ? pushRevision : change.revision
+  const whole = { ...change, revision, baseHash: '', delta: Buffer.alloc(0), check: Buffer.alloc(0) }
+  // The process already has the new value.
+  if (held && isNew(held.hash)) return { ...whole, value: held.bytes, hash: held.hash }
+  if (held && (isBrief || held.hash === change.baseHash)) {
+    const value = applyDelta(held.bytes, change.delta)
+    const hash = hashOf(value)
+    if (isNew(hash)) return { ...whole, value, hash }
   }
-  if (held?.hash.startsWith(check)) return withValue(whole, held.bytes, held.hash)
-  return checked(whole, held && applyDelta(held.bytes, change.delta), check)
-}
-
-/** Throws E_FRAME_GARBAGE unless there is a value, and its hash begins with `check`. */
-function checked(change: ConfigChange__Output, value: Buffer | undefined, check: string): ConfigChange__Output {
-  const hash = value && hashOf(value)
-  if (!hash?.startsWith(check)) throw garbage(`for ${change.name} from a value that this process does not have`)
-  return withValue(change, value as Buffer, hash)
-}
-
-const withValue = (change: ConfigChange__Output, value: Buffer, hash: string): ConfigChange__Output => {
-  return { ...change, value, hash, baseHash: '', delta: Buffer.alloc(0) }
+  throw garbage(`for ${name} from a value that this process does not have`)
 }
 
 /**

@@ -74,17 +74,13 @@ export class Swapper implements Swapping {
   }
 
   track(entries: readonly Entry[]): Done {
-    const done = this.#begin()
     const swaps = entries.map((entry) => asSwapped({ entry, late: false }))
-    const endTrial = this.trials.begin(entries)
-    return (failure) => {
-      endTrial(verdictOf(typeof failure === 'string', failure === GIVEN_UP))
-      this.readiness.calledBack(entries)
-      done()
-      if (typeof failure !== 'string') return
-      for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], [failure])
+    const end = this.#begin(swaps, (failures) => {
+      if (failures.length === 0) return
+      for (const swap of swaps) if (swap.held) this.#ackOutcome(swap.held, [swap], failures)
       this.#retryFirstCalls(swaps)
-    }
+    })
+    return (outcome) => end([outcome])
   }
 
   /** Makes the prepared values current, and returns the changes for the listeners. */
@@ -105,17 +101,20 @@ export class Swapper implements Swapping {
 
   /** Runs the callbacks of `round`. Returns true if all have ended already. */
   #callBack(swaps: readonly Prepared[], round: Round, finish: Finish): boolean {
-    const done = this.#begin()
-    const entries = swaps.map(({ entry }) => entry)
-    const endTrial = this.trials.begin(entries)
-    const progress = new Progress((failures, isGivenUp) => {
-      endTrial(verdictOf(failures.length > 0, isGivenUp))
-      this.readiness.calledBack(entries)
-      finish(failures, isGivenUp)
-      done()
+    const end = this.#begin(swaps, finish)
+    const outcomes: Outcome[] = []
+    // One for the push itself, so that it cannot finish while callbacks are still being started.
+    let expected = 1
+    const done: Done = (outcome) => {
+      outcomes.push(outcome)
+      if (outcomes.length === expected) end(outcomes)
+    }
+    this.#deps.configs.deliver(round, () => {
+      expected++
+      return done
     })
-    this.#deps.configs.deliver(round, () => progress.add())
-    return progress.started()
+    done(undefined)
+    return outcomes.length === expected
   }
 
   /** Repeats the callbacks that have failed and have applied no value yet, because the service cannot work without them. */
@@ -201,9 +200,17 @@ export class Swapper implements Swapping {
     return cancel
   }
 
-  #begin(): () => void {
+  /** Begins the trial of swapped values. Call the result with the outcomes of all their callbacks. */
+  #begin(swaps: readonly Prepared[], finish: Finish): (outcomes: readonly Outcome[]) => void {
+    const entries = swaps.map(({ entry }) => entry)
+    const endTrial = this.trials.begin(entries)
     this.#inProgress++
-    return () => {
+    return (outcomes) => {
+      const failures = outcomes.filter((outcome) => typeof outcome === 'string')
+      const isGivenUp = outcomes.includes(GIVEN_UP)
+      endTrial(verdictOf(failures.length > 0, isGivenUp))
+      this.readiness.calledBack(entries)
+      finish(failures, isGivenUp)
       if (--this.#inProgress > 0) return
       for (const resolve of this.#idleWaiters.splice(0)) resolve()
     }
@@ -245,35 +252,4 @@ function removeFrom(entry: Entry, configs: ConfigSet): Change | undefined {
   if (!entry.held || entry.removed) return undefined
   entry.removed = true
   return flagOnly(entry.held, true)
-}
-
-/** Counts the callbacks of one push; `finish` is called once, when the last of them is done. */
-class Progress {
-  readonly #finish: Finish
-  readonly #failures: string[] = []
-  #isGivenUp = false
-  // One for the push itself, so that it cannot finish while callbacks are still being started.
-  #outstanding = 1
-
-  constructor(finish: Finish) {
-    this.#finish = finish
-  }
-
-  /** Counts one more callback. Call the returned function when it is done. */
-  add(): Done {
-    this.#outstanding++
-    return (outcome) => this.#done(outcome)
-  }
-
-  /** Call it once all callbacks have started. Returns true if all are already done. */
-  started(): boolean {
-    this.#done(undefined)
-    return this.#outstanding === 0
-  }
-
-  #done(outcome: Outcome): void {
-    if (outcome === GIVEN_UP) this.#isGivenUp = true
-    else if (outcome !== undefined) this.#failures.push(outcome)
-    if (--this.#outstanding === 0) this.#finish(this.#failures, this.#isGivenUp)
-  }
 }
