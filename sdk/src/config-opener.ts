@@ -45,7 +45,7 @@ export class ConfigOpener {
   async ready(): Promise<void> {
     this.#use.check()
     const { configs, applier } = this.#use.client
-    await Promise.all(configs.waiting().map((entry) => this.#waitFor(entry)))
+    await Promise.all(configs.waiting().map((entry) => this.#waitFor(entry).waited))
     await applier.idle()
   }
 
@@ -58,18 +58,13 @@ export class ConfigOpener {
     if (connection.state === 'fenced') throw connection.error
     const runtime = this.#runtime
     const cancelHintTimer = runtime.setTimer(limits.configHintAfterMs, () => client.logWaiting(entry))
+    const { waited, fail } = this.#waitFor(entry)
+    const onAbort = (): void => fail(signal?.reason)
+    signal?.addEventListener('abort', onAbort, { once: true })
+    const expire = (): void => fail(this.#timeoutError(entry, timeoutMs))
     let cancelTimeout: CancelTimer = () => {}
-    let onAbort = (): void => {}
-    const waited = this.#waitFor(entry, (fail) => {
-      onAbort = () => fail(signal?.reason)
-      signal?.addEventListener('abort', onAbort, { once: true })
-      if (timeoutMs > limits.timerMsMax) return
-      const expire = (): void => fail(this.#timeoutError(entry, timeoutMs))
-      const excludesQueueTime = isDefaultTimeout && !entry.good
-      cancelTimeout = excludesQueueTime
-        ? waitOutsideQueue(runtime, client.session, timeoutMs, expire)
-        : runtime.setDeadline(timeoutMs, expire)
-    })
+    if (isDefaultTimeout && !entry.good) cancelTimeout = waitOutsideQueue(runtime, client.session, timeoutMs, expire)
+    else if (timeoutMs <= limits.timerMsMax) cancelTimeout = runtime.setDeadline(timeoutMs, expire)
     return waited.finally(() => {
       cancelHintTimer()
       cancelTimeout()
@@ -84,19 +79,15 @@ export class ConfigOpener {
     return new KeeperClientError('E_TIMEOUT', text)
   }
 
-  /** Resolves at the entry's first value, and rejects when this process leaves. `arm` gets a `fail` function. */
-  #waitFor(entry: Entry, arm: (fail: (reason: unknown) => void) => void = () => {}): Promise<void> {
-    let forget = (): void => {}
-    const waited = new Promise<void>((resolve, reject) => {
-      const waiter = { resolve, reject }
-      entry.waiters.add(waiter)
-      const fail = (reason: unknown): void => {
-        entry.waiters.delete(waiter)
-        reject(reason)
-      }
-      forget = this.#use.untilEnd((reason) => reason && fail(reason))
-      arm(fail)
-    })
-    return waited.finally(forget)
+  /** `waited` resolves at the entry's first value. It rejects at `fail`, and when this process leaves. */
+  #waitFor(entry: Entry): { readonly waited: Promise<void>; fail(reason: unknown): void } {
+    const waiter = Promise.withResolvers<void>()
+    entry.waiters.add(waiter)
+    const fail = (reason: unknown): void => {
+      entry.waiters.delete(waiter)
+      waiter.reject(reason)
+    }
+    const forget = this.#use.untilEnd((reason) => reason && fail(reason))
+    return { waited: waiter.promise.finally(forget), fail }
   }
 }

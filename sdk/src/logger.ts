@@ -1,5 +1,3 @@
-import { isThenable } from './core/listener.js'
-
 /** The SDK's logger interface: a field object, then the message, as in pino. `console` fits too. */
 export interface Logger {
   info(fields: object, message: string): void
@@ -18,12 +16,8 @@ export const stderrLogger: Logger = {
 /** Wraps a logger, so that a missing, throwing or rejecting method never affects the SDK. */
 export function guarded(logger: Logger): Logger {
   const write = (level: 'info' | 'warn') => (fields: object, message: string) => {
-    try {
-      const result: unknown = logger[level](fields, message)
-      if (isThenable(result)) result.then(undefined, () => {})
-    } catch {
-      // There is no other log.
-    }
+    // There is no other log for its error.
+    Promise.try(() => logger[level](fields, message)).catch(() => {})
   }
   return { info: write('info'), warn: write('warn') }
 }

@@ -136,20 +136,13 @@ export class PeerList {
     this.#staged = undefined
     this.#all = undefined
     this.#choosable = undefined
-    for (const listener of [...this.#listeners]) void this.#call(listener)
+    for (const listener of [...this.#listeners])
+      Promise.try(listener).catch((error) => this.#events?.listenerFailed(error))
   }
 
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
-  }
-
-  async #call(listener: () => unknown): Promise<void> {
-    try {
-      await listener()
-    } catch (error) {
-      this.#events?.listenerFailed(error)
-    }
   }
 
   #updateOne(known: Map<number, Known>, peer: Peer__Output): void {

@@ -2,7 +2,7 @@ import type { Reply__Output } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import type { Caller } from './calls.js'
 import type { Client } from './client.js'
-import type { Connection } from './connection.js'
+import { type Connection, notify } from './connection.js'
 import type { Entry } from './entry.js'
 import type { Listener } from './listener.js'
 import type { RequestBody, RequestOptions } from './requests.js'
@@ -83,7 +83,7 @@ export class ClientUse {
     return this.untilEnd((reason) => {
       stop()
       // If other `Keeper`s keep the client open, it announces no `left` state. So the callback is told here.
-      if (reason && this.client.connection.state !== 'left') this.client.notify(callback, this.connection)
+      if (reason && this.client.connection.state !== 'left') notify(this.client.log, callback, this.connection)
     })
   }
 

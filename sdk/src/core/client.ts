@@ -189,11 +189,6 @@ export class Client {
     return this.#connection.watch(callback)
   }
 
-  /** As `ConnectionTracker.notify`. */
-  notify(callback: ConnectionCallback, connection: Connection): void {
-    this.#connection.notify(callback, connection)
-  }
-
   /** Calls `listener` for the current values, asynchronously. */
   callInitially(listener: Listener): void {
     const entries = [...listener.names].flatMap((name) => this.configs.entry(name) ?? [])
@@ -240,7 +235,7 @@ export class Client {
     this.requests.close(error)
     this.control.close(error)
     this.#connection.enter('left', undefined)
-    return new Promise((resolve) => this.session.leave(reason, resolve))
+    return this.session.leave(reason)
   }
 
   #newSession(): Session {

@@ -3,7 +3,6 @@
 import { type KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import { isThenable } from './listener.js'
 
 /**
  * `joining`: before the first welcome. `live`: connected. `away`: disconnected, and retrying. `left`: after `leave`.
@@ -26,6 +25,13 @@ export interface Connection {
 
 /** A returned promise is not awaited, but its rejection is logged. */
 export type ConnectionCallback = (connection: Connection) => unknown
+
+/** Calls one callback, and logs its error or rejection. */
+export function notify(log: Logger, callback: ConnectionCallback, connection: Connection): void {
+  Promise.try(callback, connection).catch((error: unknown) =>
+    log.warn({ error }, `a connection callback failed: ${messageOf(error)}`),
+  )
+}
 
 export interface ConnectionTrackerDeps {
   readonly runtime: Runtime
@@ -71,18 +77,6 @@ export class ConnectionTracker {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Calls one callback, and logs its error or rejection. */
-  notify(callback: ConnectionCallback, connection: Connection): void {
-    const warn = (error: unknown): void =>
-      this.#deps.log.warn({ error }, `a connection callback failed: ${messageOf(error)}`)
-    try {
-      const result = callback(connection)
-      if (isThenable(result)) result.then(undefined, warn)
-    } catch (error) {
-      warn(error)
-    }
-  }
-
   /** Begins a state. `error` says why it is not `live`. */
   enter(state: ConnectionState, error: KeeperClientError | undefined): void {
     this.#state = state
@@ -99,6 +93,6 @@ export class ConnectionTracker {
 
   #notifyAll(): void {
     const connection = this.current
-    for (const listener of [...this.#listeners]) this.notify(listener, connection)
+    for (const listener of [...this.#listeners]) notify(this.#deps.log, listener, connection)
   }
 }

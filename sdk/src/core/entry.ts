@@ -16,11 +16,6 @@ import {
 } from './config-version.js'
 import { Validators } from './validators.js'
 
-export interface Waiter {
-  resolve(): void
-  reject(error: KeeperClientError): void
-}
-
 /** One validated change of a subscribed config. `held` is the new value, or undefined if the config was removed. */
 export interface Prepared {
   readonly entry: Entry
@@ -39,7 +34,7 @@ let nextSubscription = 1
 export class Entry {
   readonly name: string
   readonly validators = new Validators()
-  readonly waiters = new Set<Waiter>()
+  readonly waiters = new Set<PromiseWithResolvers<void>>()
   /** The reference count. At 0 the config is unsubscribed. */
   wanted = 0
   /** Identifies the current subscription. A new number makes the client subscribe again. */

@@ -61,7 +61,7 @@ export class Session implements SessionLease {
   #clusterId = ''
   /** The greatest revision of the last welcome and the pushes since. */
   #seenRevision = 0
-  #onEnded: (() => void) | undefined
+  readonly #gone = Promise.withResolvers<void>()
   #ttlMs = 0
   /** The heartbeat timeout while a call is pending. */
   #silenceMs = 0
@@ -170,20 +170,17 @@ export class Session implements SessionLease {
   /** The exit code of the program that this session stands for. `leave` sends it. */
   exitCode: number | undefined
 
-  /** Sends `leave` if there is a live stream. `onEnded` is called once, at the latest after `leaveTimeoutMs`. */
-  leave(reason: string, onEnded: () => void): void {
+  /** Sends `leave` if there is a live stream. Resolves when the stream has ended, at the latest after `leaveTimeoutMs`. */
+  leave(reason: string): Promise<void> {
     const wasLive = this.#phase === 'live'
     this.send({ leave: { reason, ...(this.exitCode !== undefined && { exitCode: this.exitCode }) } })
     this.#stopTimers()
     this.#phase = 'over'
-    if (!wasLive) {
-      this.abandon()
-      onEnded()
-      return
-    }
-    this.#onEnded = onEnded
-    this.#dialer.stream?.end()
-    this.#cancelTimer = this.#deps.runtime.setTimer(limits.leaveTimeoutMs, () => this.#ended())
+    if (wasLive) {
+      this.#dialer.stream?.end()
+      this.#cancelTimer = this.#deps.runtime.setTimer(limits.leaveTimeoutMs, () => this.#ended())
+    } else this.#ended()
+    return this.#gone.promise
   }
 
   /** Drops the stream for good, without sending `leave`. The session then lasts until its TTL is over. */
@@ -398,11 +395,8 @@ export class Session implements SessionLease {
   }
 
   #ended(): void {
-    this.#stopTimers()
-    this.#dialer.dropStream()
-    const onEnded = this.#onEnded
-    this.#onEnded = undefined
-    onEnded?.()
+    this.abandon()
+    this.#gone.resolve()
   }
 
   #stopTimers(): void {
