@@ -8,29 +8,22 @@ import { fromPlain, toPlain } from './plain.js'
 export type Method = keyof Requests
 
 /** The encoding of calls in frames. Each function throws for a value that does not fit its message. */
-interface CallForm {
-  writeCall<M extends Method>(method: M, request: Requests[M]): Call
-  readCall<M extends Method>(method: M, call: Call__Output): Requests[M]
-  /** With an undefined response, the result only ends the call. */
-  writeResult<M extends Method>(method: M, response: Responses[M] | undefined): Result
-  readResult<M extends Method>(method: M, result: Result__Output): Responses[M] | undefined
-}
-
-export const typedCalls: CallForm = {
-  writeCall(method, request) {
+export const typedCalls = {
+  writeCall<M extends Method>(method: M, request: Requests[M]): Call {
     const [field, type] = methods[method]
     return { [field]: fromPlain(type, request) }
   },
-  readCall<M extends Method>(method: M, call: Call__Output) {
+  readCall<M extends Method>(method: M, call: Call__Output): Requests[M] {
     const [field, type] = methods[method]
     return toPlain(type, call[field]) as Requests[M]
   },
-  writeResult(method, response) {
+  /** With an undefined response, the result only ends the call. */
+  writeResult<M extends Method>(method: M, response: Responses[M] | undefined): Result {
     const [field, , type] = methods[method]
     // The response type is '' for a method that returns nothing.
     return type === '' || response === undefined ? {} : { [field]: fromPlain(type, response) }
   },
-  readResult<M extends Method>(method: M, result: Result__Output) {
+  readResult<M extends Method>(method: M, result: Result__Output): Responses[M] | undefined {
     const [field, , type] = methods[method]
     const { response } = result
     // `response` is the name of the oneof field that is set.

@@ -19,14 +19,14 @@ export interface TlsFiles {
 export type { SecureContext }
 
 /** Builds a client's TLS context. Throws if a file cannot be read, and for a certificate without a key. */
-export function secureContext(files: TlsFiles): SecureContext {
-  const { ca, cert, key } = readFiles(files)
+export function secureContext({ ca, cert, key }: TlsFiles): SecureContext {
+  const contents = {
+    ...(ca !== undefined && { ca: readCredentialFile(ca), allowPartialTrustChain: true }),
+    ...(cert !== undefined && { cert: readCredentialFile(cert) }),
+    ...(key !== undefined && { key: readCredentialFile(key) }),
+  }
   if ((cert === undefined) !== (key === undefined)) throw new Error('a certificate and its key go together')
-  return createSecureContext({
-    ...(ca && { ca, allowPartialTrustChain: true }),
-    ...(cert && { cert }),
-    ...(key && { key }),
-  })
+  return createSecureContext(contents)
 }
 
 /** TLS options that require the keeper's certificate to have one of `names`, which are DNS names or IP addresses. */
@@ -81,13 +81,4 @@ function troubleOf(endpoint: string, error: NodeJS.ErrnoException): string | und
   if (noTls) return `${endpoint} does not speak TLS`
   const advice = code === 'ERR_TLS_CERT_ALTNAME_INVALID' ? NAME_ADVICE : ''
   return `the certificate of ${endpoint} is not trusted: ${message}${advice}`
-}
-
-/** Throws if a file cannot be read. */
-function readFiles({ ca, cert, key }: TlsFiles): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
-  return {
-    ...(ca === undefined ? {} : { ca: readCredentialFile(ca) }),
-    ...(cert === undefined ? {} : { cert: readCredentialFile(cert) }),
-    ...(key === undefined ? {} : { key: readCredentialFile(key) }),
-  }
 }

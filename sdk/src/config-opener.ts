@@ -46,7 +46,7 @@ export class ConfigOpener {
     this.#use.check()
     const { configs, applier } = this.#use.client
     await Promise.all(configs.waiting().map((entry) => this.#waitFor(entry).waited))
-    await applier.idle()
+    await applier.swapper.idle()
   }
 
   /**

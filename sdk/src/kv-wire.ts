@@ -19,6 +19,7 @@ import {
   KvEntry,
   type KvOperation,
   type OperationResult,
+  type RangeOptions,
   type RangeResult,
   type Txn,
 } from './kv-types.js'
@@ -47,20 +48,12 @@ function prefixRange(prefix: Buffer): { key: Buffer; rangeEnd: Buffer } {
   return { key: prefix, rangeEnd }
 }
 
-type RangeFields = {
-  limit?: number
-  keysOnly?: boolean
-  countOnly?: boolean
-  revision?: number
-  serializable?: boolean
-}
-
 const limitMax = 2 ** 32 - 1
 
 /** Converts a limit to its wire form. -1, NaN and Infinity mean no limit, which is 0 on the wire. */
 const limitOf = (limit: number): number => (limit > 0 && limit <= limitMax ? Math.floor(limit) : 0)
 
-export function wireRead(range: KeyRange, options: RangeFields, limit: number = options.limit ?? 0): RangeRequest {
+export function wireRead(range: KeyRange, options: RangeOptions, limit: number = options.limit ?? 0): RangeRequest {
   const { key, rangeEnd } = wireRange(range)
   const { revision, keysOnly, countOnly, serializable } = options
   return {

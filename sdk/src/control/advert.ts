@@ -20,16 +20,17 @@ export const advertOf = ({
   ...(weight !== undefined && { weight }),
 })
 
+type AdvertDeps = { readonly runtime: Runtime; isLive(): boolean; report(): void }
+
 /** This process's own advert. Changes in quick succession merge into one report. */
 export class OwnAdvert {
-  readonly #deps: { readonly runtime: Runtime; report(): void }
+  readonly #deps: AdvertDeps
   #value: Advert = {}
-  #isLive = false
   /** Set while further reports must wait. */
   #cancelPause: CancelTimer | undefined
   #isUnreported = false
 
-  constructor(deps: { readonly runtime: Runtime; report(): void }) {
+  constructor(deps: AdvertDeps) {
     this.#deps = deps
   }
 
@@ -50,13 +51,8 @@ export class OwnAdvert {
     this.#set({ ...this.#value, weight })
   }
 
-  welcomed(): void {
-    this.#isLive = true
-  }
-
   /** Ends the pause too, because the first report of the next stream has the newest advert. */
   disconnected(): void {
-    this.#isLive = false
     this.#cancelPause?.()
     this.#cancelPause = undefined
   }
@@ -65,7 +61,7 @@ export class OwnAdvert {
     if (isDeepStrictEqual(value, this.#value)) return
     this.#value = value
     this.#isUnreported = true
-    if (this.#isLive && !this.#cancelPause) this.#report()
+    if (this.#deps.isLive() && !this.#cancelPause) this.#report()
   }
 
   #report(): void {

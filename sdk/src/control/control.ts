@@ -1,55 +1,40 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { ClientFrame, Plain, ServerFrame__Output } from '@keeper/proto/wire'
+import type { Plain, ServerFrame__Output } from '@keeper/proto/wire'
 import { checkedJson, checkObject, invalidArgument, waitOf } from '../arguments.js'
 import type { Caller, Calls } from '../core/calls.js'
 import type { Stage } from '../core/readiness.js'
 import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
-import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import { Metrics, type Reading } from '../telemetry/metrics.js'
 import { type CaptureProfile, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
 import { Selections } from '../telemetry/selections.js'
-import type { SlotAssignment } from './activation.js'
 import { OwnAdvert } from './advert.js'
 import { Commands } from './commands.js'
-import { Discovery } from './discovery.js'
+import { Discovery, type DiscoveryDeps } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
 import { Handlers } from './handlers.js'
 import { HealthCheck } from './health-check.js'
 import { Hiding } from './hiding.js'
-import type { SessionLease } from './hold.js'
-import { Lifecycle } from './lifecycle.js'
+import { Lifecycle, type LifecycleDeps } from './lifecycle.js'
 import { Locks } from './lock.js'
-import type { RememberedPeers } from './peer-list.js'
-import type { RolePolicy } from './role-policy.js'
 import { Shares } from './shares.js'
 import type { Answer, CommandCallOptions, HealthFunction, Labels, LifeState } from './types.js'
 
-export interface ControlDeps {
-  readonly runtime: Runtime
-  readonly log: Logger
-  /** Sends on the live stream; without one the frame is dropped. */
-  send(frame: ClientFrame): void
+export interface ControlDeps
+  extends Omit<DiscoveryDeps, 'call'>,
+    Pick<LifecycleDeps, 'lease' | 'starting' | 'rememberedPolicy' | 'resumedSlot'> {
   readonly calls: Calls
   readonly scope: HandlerScope
-  readonly lease: SessionLease
-  readonly takeUsage: (() => Usage | undefined) | undefined
+  /** Samples the process's resource usage; absent in a simulation. */
+  readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Called when `isHolding` may have changed. */
   holdingChanged(): void
-  /** Called before each `start`. */
-  starting(): void
   /** As `Readiness.follow`. */
   follow(stage: Stage): void
-  readonly captureProfile: CaptureProfile | undefined
-  /** The discovery lists from the last-good file. */
-  readonly remembered: ReadonlyMap<string, RememberedPeers>
-  readonly rememberedPolicy: RolePolicy | undefined
-  /** The slot that this process took over from its predecessor. */
-  readonly resumedSlot?: SlotAssignment | undefined
-  /** Something that the last-good file keeps has changed. */
-  memoryChanged(): void
+  /** Profiles the process; absent where that is forbidden. */
+  readonly captureProfile?: CaptureProfile | undefined
   /** Replaces the call `life.hidden`. */
   readonly hidden?: ((signal: AbortSignal) => Promise<unknown>) | undefined
 }
@@ -71,7 +56,7 @@ export class Control {
   readonly selections: Selections
   readonly shares: Shares
   readonly advert: OwnAdvert
-  readonly #sampler: Sampler
+  readonly sampler: Sampler
   readonly #profiler: Profiler
   readonly handlers: Handlers
   readonly discovery: Discovery
@@ -90,12 +75,12 @@ export class Control {
 
   constructor(deps: ControlDeps) {
     this.#deps = deps
-    const { runtime, log, lease, scope, rememberedPolicy } = deps
+    const { runtime, log, scope } = deps
     this.metrics = new Metrics(runtime, log)
     this.selections = new Selections(runtime)
     this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
-    this.advert = new OwnAdvert({ runtime, report: () => this.#reportLifecycleSoon() })
-    this.#sampler = new Sampler({
+    this.advert = new OwnAdvert({ runtime, isLive: () => this.#live, report: () => this.#reportLifecycleSoon() })
+    this.sampler = new Sampler({
       runtime,
       metrics: { read: () => this.#readMetrics() },
       totals: async () => (this.#isWorking ? this.selections.read('counted') : {}),
@@ -115,15 +100,7 @@ export class Control {
     })
     const { call } = this
     this.hiding = new Hiding({ runtime, log, ask: deps.hidden ?? ((signal) => call('life.hidden', {}, { signal })) })
-    const { remembered } = deps
-    this.discovery = new Discovery({
-      runtime,
-      call,
-      remembered,
-      log,
-      send: (frame) => deps.send(frame),
-      listChanged: () => deps.memoryChanged(),
-    })
+    this.discovery = new Discovery({ ...deps, call })
     this.handlers = new Handlers({
       runtime,
       log,
@@ -136,15 +113,9 @@ export class Control {
         return [...list.choosable]
       },
     })
-    this.locks = new Locks({
-      runtime,
-      lease,
-      holdingChanged: () => deps.holdingChanged(),
-      calls: deps.calls,
-    })
+    this.locks = new Locks(deps)
     this.lifecycle = new Lifecycle({
-      runtime,
-      log,
+      ...deps,
       report: ({ state, reason }) => {
         // On standby no program runs, so the probe results are reset.
         if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
@@ -157,12 +128,8 @@ export class Control {
         if (isPassing && !this.isHolding && this.#scheduled !== 'news') this.#reportLifecycleSoon('passing state')
         else this.#reportLifecycle()
       },
-      starting: () => deps.starting(),
       healthHang: () => this.#health?.hang,
       hidden: (signal) => this.hiding.wait(signal),
-      lease,
-      rememberedPolicy,
-      resumedSlot: deps.resumedSlot,
       endCommands: () => this.commands.end(),
       outside: scope.outside,
     })
@@ -205,28 +172,12 @@ export class Control {
     this.#reportLifecycle()
   }
 
-  /** Called when a heartbeat is sent. */
-  beat(): void {
-    this.#sampler.beat()
-  }
-
-  /** As `Sampler.count`. */
-  count(): void {
-    void this.#sampler.count()
-  }
-
-  /** Sends a sample now. */
-  sample(): void {
-    this.#sampler.now()
-  }
-
   /** Called when a keeper accepts the stream. */
   welcomed(): void {
     this.#live = true
-    this.#sampler.start()
+    this.sampler.start()
     this.hiding.welcomed()
     this.#reportedCommands = ''
-    this.advert.welcomed()
     this.#reportLifecycle()
     this.discovery.welcomed()
     this.#deps.calls.welcomed()
@@ -240,7 +191,7 @@ export class Control {
     this.advert.disconnected()
     this.discovery.disconnected()
     this.#profiler.stop()
-    this.#sampler.stop()
+    this.sampler.stop()
   }
 
   receive(frame: ServerFrame__Output): void {
@@ -248,7 +199,7 @@ export class Control {
       const before = this.lifecycle.policy
       this.lifecycle.assigned(frame.assignment)
       this.selections.assigned(frame.assignment)
-      if (!isDeepStrictEqual(before, this.lifecycle.policy)) this.#deps.memoryChanged()
+      if (!isDeepStrictEqual(before, this.lifecycle.policy)) this.#deps.goodChanged()
       this.#deps.holdingChanged()
     }
     for (const command of frame.commands?.commands ?? [])
@@ -317,7 +268,7 @@ export class Control {
     this.#health?.stop()
     this.#health = undefined
     this.discovery.close(error)
-    this.#sampler.stop()
+    this.sampler.stop()
     this.#profiler.stop()
     this.#live = false
     this.locks.loseAll('this process left its keepers')

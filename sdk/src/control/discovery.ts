@@ -12,12 +12,13 @@ import type { AskedPeers, Instance, Omission, Peers, Strategy } from './types.js
 export interface DiscoveryDeps {
   readonly runtime: Runtime
   readonly log: Logger
+  /** Sends on the live stream; without one the frame is dropped. */
   send(frame: ClientFrame): void
   readonly call: Caller
   /** The discovery lists from the last-good file. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
-  /** A list that should be remembered has changed. */
-  listChanged(): void
+  /** Something that the last-good file keeps has changed. */
+  goodChanged(): void
 }
 
 interface RoleSubscription {
@@ -92,7 +93,7 @@ export class Discovery {
     // A keeper ignores the names in use that it does not list, so it gets them again when a kept one has returned.
     if (followed.list.keptCount < keptCount && followed.inUse.length > 0) this.#follow(followed)
     endWaits(followed)
-    if (!hasList(followed)) this.#deps.listChanged()
+    if (!hasList(followed)) this.#deps.goodChanged()
     else if (shouldSave) this.#saveLater()
     followed.state = 'listed'
   }
@@ -123,14 +124,14 @@ export class Discovery {
     for (const followed of this.#followed.values()) endWaits(followed, error)
     if (!this.#cancelSave) return
     this.#cancelSave()
-    this.#deps.listChanged()
+    this.#deps.goodChanged()
   }
 
   /** Throttles saves, because a large role changes constantly and each save writes the whole file. */
   #saveLater(): void {
     this.#cancelSave ??= this.#deps.runtime.setTimer(limits.listsSaveEveryMs, () => {
       this.#cancelSave = undefined
-      this.#deps.listChanged()
+      this.#deps.goodChanged()
     })
   }
 
@@ -175,7 +176,7 @@ export class Discovery {
     followed.inUse = names
     if (this.#live) this.#follow(followed)
     // A start without keepers renders the saved list, so that save does not wait.
-    this.#deps.listChanged()
+    this.#deps.goodChanged()
   }
 
   /** As `ProgramRole.omit`. */

@@ -20,8 +20,8 @@ type Refused = (reason: string, culprit?: string) => void
 export class Applier {
   readonly feed: Feed
   readonly swapper: Swapper
+  readonly acks: Acks
   readonly #deps: FeedDeps
-  readonly #acks: Acks
   readonly #withheld: Withheld
   /** The revision of the last push that was acked before its callbacks. */
   #announced: number | undefined
@@ -30,9 +30,9 @@ export class Applier {
 
   constructor(deps: FeedDeps) {
     this.#deps = deps
-    this.#acks = new Acks(deps)
+    this.acks = new Acks(deps)
     this.feed = new Feed(deps)
-    this.swapper = new Swapper(deps, this.#acks)
+    this.swapper = new Swapper(deps, this.acks)
     this.#withheld = new Withheld(deps, (set) => this.feed.enqueue([], () => this.#offerAgain(set)))
     deps.configs.connect(this.swapper)
   }
@@ -43,7 +43,7 @@ export class Applier {
     const inUse = push.changes.map((change) => this.#entryOf(change)).filter((entry) => entry?.held && !entry.onFed)
     // The first ack must name the values from a greater epoch.
     if (inUse.length === 0 || inUse.some((entry) => (entry?.held?.storeEpoch ?? 0) > position.storeEpoch)) return false
-    this.#acks.push(position, 'received', '', [])
+    this.acks.push(position, 'received', '', [])
     this.#announced = position.revision
     return true
   }
@@ -62,18 +62,13 @@ export class Applier {
     this.feed.enqueue(names, () => this.#applyOrAckAgain(position, subscribed))
   }
 
-  /** As `Acks.values`. */
-  report(entries: readonly Entry[]): void {
-    this.#acks.values(entries)
-  }
-
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
     const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
     // The keeper must learn of values from a greater epoch, which no hello names, or it counts their changes as applied.
     const ahead = subscribed
       .flatMap((change) => this.#entryOf(change) ?? [])
       .filter(({ held }) => held && held.storeEpoch > position.storeEpoch)
-    if (fresh.length > 0 && ahead.length > 0) this.#acks.push(position, 'received', '', ahead)
+    if (fresh.length > 0 && ahead.length > 0) this.acks.push(position, 'received', '', ahead)
     if (fresh.length > 0) this.#applyFresh(position, fresh)
     else if (subscribed.length > 0) this.#ackAgain(position, subscribed)
   }
@@ -84,18 +79,13 @@ export class Applier {
     configs.answered(outcome)
     const current = outcome.current.flatMap((name) => configs.entry(name) ?? [])
     // The hello may be older than the last report.
-    this.#acks.values(current.filter(({ held, onFed, claimed, reported }) => held && !onFed && claimed !== reported))
+    this.acks.values(current.filter(({ held, onFed, claimed, reported }) => held && !onFed && claimed !== reported))
   }
 
   /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
   forgetWithheld(): void {
     this.#withheld.drop(() => true)
     this.feed.forgetPushes()
-  }
-
-  /** As `Swapper.idle`. */
-  idle(): Promise<void> {
-    return this.swapper.idle()
   }
 
   close(): void {
@@ -137,10 +127,10 @@ export class Applier {
     const changes = set.changes.filter((change) => this.#entryOf(change)?.reported === 'rejected')
     const swap = (prepared: readonly Prepared[]): void => {
       log.info({ revision: position.revision }, `config r${position.revision} is accepted now`)
-      this.#acks.leaveOpen(position.revision)
+      this.acks.leaveOpen(position.revision)
       this.swapper.swap(position, prepared, false)
       const waiting = prepared.filter(({ entry, held }) => held && entry.reported === 'received' && !entry.onFed)
-      this.#acks.values(waiting.map(({ entry }) => entry))
+      this.acks.values(waiting.map(({ entry }) => entry))
       // The keeper takes the ack of a removal only for a push, which a new subscription brings.
       for (const { entry, held } of prepared) if (!held) configs.resubscribe(entry)
     }
@@ -209,7 +199,7 @@ export class Applier {
       ...(shortSecrets.length > 0 && { shortSecrets }),
       ...(syntax && { syntax }),
     })
-    entry.validate(held.value)
+    entry.validators.run(name, held.value)
     return [{ entry, held, late: true, change }]
   }
 
@@ -229,7 +219,7 @@ export class Applier {
       entry.report('rejected', cutReason(reason), nowMs)
       this.feed.rejected(entry)
     }
-    this.#acks.push(position, 'rejected', reason, entries)
+    this.acks.push(position, 'rejected', reason, entries)
     for (const entry of withoutValue)
       entry.fail(this.#deps.configs.shown(new KeeperClientError('E_REJECTED', reason, { revision: position.revision })))
   }
@@ -242,7 +232,7 @@ export class Applier {
     for (const entry of pending) this.feed.repeated(entry, position)
     // The keeper records each config that an ack lists as running, so configs still being delivered are left out.
     const named = entries.filter((entry) => !pending.includes(entry))
-    if (worst) this.#acks.push(position, worst.reported, worst.reason, named)
+    if (worst) this.acks.push(position, worst.reported, worst.reason, named)
   }
 }
 

@@ -5,15 +5,12 @@ import type { ControlDeps } from '../control/control.js'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import type { SlotHolding } from '../control/slot-holding.js'
-import type { KeeperClientError } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import type { CaptureProfile } from '../telemetry/profiler.js'
-import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
+import type { ConfigSetDeps } from './config-set.js'
 import type { SavedVersion } from './config-version.js'
 import type { FeedDeps } from './feed.js'
-import type { Fill } from './process-values.js'
 
 /** Where the content of a last-good file came from. Files of releases up to 0.12.0 lack it. */
 export interface Origin {
@@ -40,7 +37,9 @@ export interface Memory {
 /** The session of a predecessor, with its slot if it has held one. */
 export type Resumed = Omit<SlotHolding, 'slot' | 'policy'> & Partial<SlotHolding>
 
-export interface ClientDeps {
+export interface ClientDeps
+  extends Pick<ConfigSetDeps, 'fill' | 'shown'>,
+    Pick<ControlDeps, 'takeUsage' | 'captureProfile'> {
   readonly runtime: Runtime
   readonly transport: Transport
   readonly log: Logger
@@ -50,14 +49,6 @@ export interface ClientDeps {
   readonly endpoints: readonly string[]
   readonly ttlMs: number
   readonly memory: Memory
-  /** Fills in the values of the process. Default: every value stays as it is. */
-  readonly fill?: Fill | undefined
-  /** As `MaskingLogger.shown`. */
-  readonly shown?: (error: KeeperClientError) => KeeperClientError
-  /** Samples the process's resource usage; absent in a simulation. */
-  readonly takeUsage?: (() => Usage | undefined) | undefined
-  /** Profiles the process; absent where that is forbidden. */
-  readonly captureProfile?: CaptureProfile | undefined
   /** Has this process joined twice as the same instance, with different options? */
   isNamedTwice?(): boolean
   readonly resumed?: Resumed | undefined

@@ -85,26 +85,19 @@ export class Client {
       isLive: () => this.session.isLive,
       takeRequests: () => (this.#calls.hasBarrier ? [] : this.requests.take()),
     })
-    const { goodChanged } = deps
     const subscriptionsChanged = (): void => {
       this.#subscriptions.changed()
       this.#outbox.flushSoon()
     }
     this.configs = new ConfigSet({
-      runtime,
-      log,
+      ...this.#deps,
       good: memory.good,
       isOwn: (version) => this.#origin.isOwn(version),
-      goodChanged,
       subscriptionsChanged,
-      fill: deps.fill,
-      shown: deps.shown,
     })
     this.applier = new Applier({
-      runtime,
-      log,
+      ...this.#deps,
       configs: this.configs,
-      goodChanged,
       startMs: () => this.control.lifecycle.policy.startMs,
       ack: (ack) => this.#outbox.ack(ack),
       offered: deps.worker?.offered,
@@ -118,8 +111,7 @@ export class Client {
     this.#calls = new Calls(runtime, { ...host, send: (frame) => this.session.send(frame) })
     this.session = this.#newSession()
     this.control = new Control({
-      runtime,
-      log,
+      ...this.#deps,
       send: (frame) => this.session.send(frame),
       scope,
       calls: this.#calls,
@@ -127,12 +119,9 @@ export class Client {
       holdingChanged: () => this.session.holdingChanged(),
       starting: () => this.configs.noteStart(),
       follow: (stage) => this.applier.swapper.readiness.follow(stage),
-      takeUsage: deps.takeUsage,
-      captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
       rememberedPolicy: deps.resumed?.policy ?? memory.policy,
       resumedSlot: deps.resumed?.slot,
-      memoryChanged: goodChanged,
       hidden: deps.worker?.hidden,
     })
   }
@@ -263,7 +252,7 @@ export class Client {
       },
       resumed: this.#deps.resumed,
       // A worker takes its samples when its lead asks.
-      onBeat: () => (this.isWorker ? this.control.count() : this.control.beat()),
+      onBeat: () => (this.isWorker ? void this.control.sampler.count() : this.control.sampler.beat()),
     })
   }
 

@@ -21,6 +21,7 @@ export interface ConfigSetDeps {
   /** The values from the last-good file, as read when the process started. */
   readonly good: ReadonlyMap<string, SavedVersion>
   readonly log: Logger
+  /** Fills in the values of the process. Default: every value stays as it is. */
   readonly fill?: Fill | undefined
   /** As `MaskingLogger.shown`. Default: the error itself. */
   readonly shown?: ((error: KeeperClientError) => KeeperClientError) | undefined

@@ -103,15 +103,10 @@ export class Entry {
     return this.good !== undefined && (this.good.isUntried === true || this.good.hash !== value?.hash)
   }
 
-  /** Throws E_REJECTED when a validator refuses `value`. */
-  validate(value: unknown): void {
-    this.validators.run(this.name, value)
-  }
-
   /** The last good value, if all current validators accept it. */
   acceptableGood(): ConfigVersion | undefined {
     try {
-      if (this.good) this.validate(this.good.value)
+      if (this.good) this.validators.run(this.name, this.good.value)
       return this.good
     } catch {
       return undefined

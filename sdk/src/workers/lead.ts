@@ -151,7 +151,7 @@ export class Lead implements Tap {
     const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
     if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
     if (!session.isLive) return
-    applier.report(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
+    applier.acks.values(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
     if (this.#isNews('life', this.#mergedLife())) session.send({ life: this.#life })
   }
 

@@ -74,7 +74,7 @@ export class Worker implements Tap {
   #take({ assignment, succession, event }: ToWorker): void {
     if (succession) this.#succession = succession
     if (assignment) this.client.control.receive({ assignment })
-    if (event === 'sample') this.client.control.sample()
+    if (event === 'sample') this.client.control.sampler.now()
     if (event === 'fenced') this.#fence('a newer process has the name of its instance')
     if (event) this.#events.emit(event)
   }
