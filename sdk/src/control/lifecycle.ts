@@ -15,7 +15,6 @@ import {
   type Working,
 } from './lifecycle-state.js'
 import { defaultPolicy, type RolePolicy } from './role-policy.js'
-import { SerialLoop } from './serial-loop.js'
 import { StartRetry } from './start-retry.js'
 import { type Ending, type Outcome, runTask, within } from './task.js'
 import type { LifeState, Slot } from './types.js'
@@ -62,7 +61,9 @@ export class Lifecycle {
   readonly #deps: LifecycleDeps
   readonly #desired: DesiredState
   readonly #retry: StartRetry
-  readonly #loop: SerialLoop
+  #isReconciling = false
+  /** The newest call of `#reconcile`. */
+  #reconciled: Promise<void> | undefined
   /** Only `#enter` changes it. */
   #state: LifecycleState
   /** The last reason for a missing slot that was logged. */
@@ -77,7 +78,6 @@ export class Lifecycle {
     this.#deps = deps
     this.#desired = new DesiredState(deps.runtime, deps.lease, deps.rememberedPolicy ?? defaultPolicy)
     this.#retry = new StartRetry(deps.runtime, () => this.#advance())
-    this.#loop = new SerialLoop(() => deps.outside(() => this.#reconcile()))
     const { resumedSlot } = deps
     this.#state = resumedSlot ? { name: 'resumed', activation: this.#activate(resumedSlot) } : { name: 'joined' }
   }
@@ -146,7 +146,7 @@ export class Lifecycle {
     this.#desired.leave()
     this.#retry.cancel()
     this.#advance()
-    await this.#loop.idle()
+    while (this.#isReconciling) await this.#reconciled
     await this.#deps.endCommands()
   }
 
@@ -192,7 +192,9 @@ export class Lifecycle {
   #advance(): void {
     this.#interrupt()
     this.#warnWithoutSlots()
-    if (callbacksOf(this.#state) || this.#unstopped.length > 0) this.#loop.wake()
+    // A loop that is running reads the goal again after its current step.
+    if (!this.#isReconciling && (callbacksOf(this.#state) || this.#unstopped.length > 0))
+      this.#reconciled = this.#deps.outside(() => this.#reconcile())
   }
 
   /** Warns once if a process that needs a slot cannot get one. */
@@ -215,7 +217,9 @@ export class Lifecycle {
 
   /** Takes one step after another, until the process is where its goal wants it or must wait. */
   async #reconcile(): Promise<void> {
+    this.#isReconciling = true
     for (let step = this.#nextStep(); step; step = this.#nextStep()) await step
+    this.#isReconciling = false
   }
 
   /** Begins the step that brings the process nearer to its goal. Returns undefined if there is none. */
