@@ -1,5 +1,6 @@
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../base/codec.js'
+import { getOrInsert } from '../../base/maps.js'
 import type { ConfigOverlay } from '../../model/records/config.js'
 import { parseJson } from '../formats/json.js'
 import { unitsIn } from '../schema/convert.js'
@@ -34,11 +35,8 @@ const known = new WeakMap<CompiledConfig, Map<string, RefTarget>>()
 
 /** What a compiled config has at `pointer`. It is looked up once, however many configs reference it. */
 export function refTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTarget {
-  const targets = known.get(config) ?? new Map<string, RefTarget>()
-  known.set(config, targets)
-  const target = targets.get(pointer) ?? newTarget(config, blobs, pointer)
-  targets.set(pointer, target)
-  return target
+  const targets = getOrInsert(known, config, () => new Map())
+  return getOrInsert(targets, pointer, () => newTarget(config, blobs, pointer))
 }
 
 function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTarget {
@@ -75,12 +73,10 @@ function unitsAt({ schemaHash = '', variants }: CompiledConfig, blobs: Blobs, po
 function variantValuesOf(config: CompiledConfig, blobs: Blobs, pointer: string): VariantValue[] {
   const byHash = new Map<string, Omit<VariantValue, 'overlays'>>()
   return config.variants.map(({ overlays, hash }) => {
-    let known = byHash.get(hash)
-    if (!known) {
+    const known = getOrInsert(byHash, hash, () => {
       const value = at(parseExact(decodeText(blobs.get(hash) ?? new Uint8Array())), pointer)
-      known = { value, text: value === undefined ? '' : canonicalText(value) }
-      byHash.set(hash, known)
-    }
+      return { value, text: value === undefined ? '' : canonicalText(value) }
+    })
     return { overlays, ...known }
   })
 }

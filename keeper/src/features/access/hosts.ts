@@ -1,6 +1,7 @@
 /** Decides which roles a host may run. The `on` field of the access lines that admit its agent lists them. */
 
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { Grants, hostOf, linesOf } from '../../model/grants.js'
 import { type AccessLine, fits } from '../../model/records/access.js'
 import { ALL_NAMES } from '../../session/rights.js'
@@ -42,8 +43,7 @@ function rightsBy(lines: readonly AccessLine[], host: string, principals: readon
   const bars = (role: string): boolean => {
     if (!on) return false
     if (covered.size >= limits.principalsCachedMax) covered.clear()
-    if (!covered.has(role)) covered.set(role, lineFor(own, role) !== undefined)
-    return !covered.get(role)
+    return !getOrInsert(covered, role, () => lineFor(own, role) !== undefined)
   }
   return { on, bars, mayRun: (role) => isLetIn && !bars(role) }
 }
@@ -57,12 +57,9 @@ export function hostRule(gate: AccessGate): HostRule {
     if (!lines) return unlimited
     if (known.generation !== generation || known.hosts.size > 2 * limits.hostsMax)
       known = { generation, hosts: new Map() }
-    const key = JSON.stringify([host, principals])
-    const rights =
-      // The host of an administrator, who has `all` on all names, may run every role.
-      known.hosts.get(key) ??
-      (gate.rightsOf(principals).may('all', ALL_NAMES) ? unlimited : rightsBy(lines, host, principals))
-    known.hosts.set(key, rights)
-    return rights
+    // The host of an administrator, who has `all` on all names, may run every role.
+    return getOrInsert(known.hosts, JSON.stringify([host, principals]), () =>
+      gate.rightsOf(principals).may('all', ALL_NAMES) ? unlimited : rightsBy(lines, host, principals),
+    )
   }
 }

@@ -3,6 +3,7 @@
  * line names requires the permission on `source:NAME`. For any other source, the permissions on its configs decide.
  */
 
+import { getOrInsert } from '../../base/maps.js'
 import type { Grants } from '../../model/grants.js'
 import { historyAt, historyRevisions } from '../../model/history.js'
 import { everything, readNamespaces, readPaths, readRecord, readRecords } from '../../model/read.js'
@@ -148,10 +149,8 @@ class Content {
       if (this.ownFiles.length > 0 && this.ownFiles.every(isCovered)) return true
       return this.#publishers.includes(principal) && grants.hasSome(permission)
     }
-    const known = this.#covered.get(grants) ?? new Map<Permission, boolean>()
-    this.#covered.set(grants, known)
-    if (!known.has(permission)) known.set(permission, this.configs.every(isCovered))
-    return known.get(permission) === true
+    const known = getOrInsert(this.#covered, grants, () => new Map())
+    return getOrInsert(known, permission, () => this.configs.every(isCovered))
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
+import { getOrInsert } from '../../base/maps.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import { principalsOfOldAgent } from '../../model/old-records.js'
 import { problemPath } from '../../model/problems/list.js'
@@ -169,11 +170,8 @@ export class FleetCache {
     const [hosts, agents, rights] = [this.#hosts, this.#agents, new Map<string, HostRights>()]
     return {
       ...moment,
-      rightsOf: (host) => {
-        const known = rights.get(host) ?? this.#hostRule(host, (agents.get(host) ?? hosts.get(host))?.principals)
-        rights.set(host, known)
-        return known
-      },
+      rightsOf: (host) =>
+        getOrInsert(rights, host, () => this.#hostRule(host, (agents.get(host) ?? hosts.get(host))?.principals)),
       hosts: this.#hosts,
       abilities: this.#abilities,
       preflights: this.#preflights,

@@ -2,6 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { getOrInsert } from '../../base/maps.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment, readHealth, readPossiblyUnhealthy, uncheckedHealth } from '../health.js'
 import { instanceOf, type Process, readProcess, roleOf } from '../process.js'
@@ -41,21 +42,15 @@ export class StatusReader {
 
   roleAt(path: string): RoleSpec {
     const name = roleOf(path)
-    const role = this.#roles.get(name) ?? readRole(this.#store, name)
-    this.#roles.set(name, role)
-    return role
+    return getOrInsert(this.#roles, name, () => readRole(this.#store, name))
   }
 
   processAt(path: string): Process {
-    const process = this.#processes.get(path) ?? readProcess(this.#store, path)
-    this.#processes.set(path, process)
-    return process
+    return getOrInsert(this.#processes, path, () => readProcess(this.#store, path))
   }
 
   #unlistedOf(role: string): ReadonlyMap<string, Fault> {
-    const faults = this.#unlisted.get(role) ?? readUnlisted(this.#store, role)
-    this.#unlisted.set(role, faults)
-    return faults
+    return getOrInsert(this.#unlisted, role, () => readUnlisted(this.#store, role))
   }
 
   /** `health` replaces the one that the records give. */
@@ -78,9 +73,7 @@ export class StatusReader {
 
   /** By path: the processes of a role that may not be fine, or of which metrics are expected. All others are fine. */
   ofRole(role: string): Map<string, ProcessStatus> {
-    const known = this.#ofRoles.get(role) ?? this.#readRole(role)
-    this.#ofRoles.set(role, known)
-    return known
+    return getOrInsert(this.#ofRoles, role, () => this.#readRole(role))
   }
 
   #readRole(role: string): Map<string, ProcessStatus> {

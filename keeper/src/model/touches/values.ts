@@ -4,6 +4,7 @@ import type { Program } from '@keeper/agent'
 import { ALL_KEYS, exactJson, parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
+import { getOrInsert } from '../../base/maps.js'
 import { hashFor } from '../audience.js'
 import { isSupervisor } from '../process.js'
 import type { ConfigRecord } from '../records/config.js'
@@ -57,12 +58,10 @@ export class Values {
   isRespelled(name: string, { path, labels }: Subject, file?: string): boolean {
     const { record, before } = this.#changes.get(name) ?? {}
     if (!record || !before || !(record.keepsSource || before.record.keepsSource)) return false
-    if (file === undefined && !this.#isUnderExec.has(path))
-      this.#isUnderExec.set(path, isSupervisor(this.#view.process(path).live?.identity))
-    if (file === undefined && !this.#isUnderExec.get(path)) return false
-    const respelling = this.#respellings.get(name) ?? this.#view.respelling(before.record, record, this.#blob)
-    this.#respellings.set(name, respelling)
-    return respelling(labels, file)
+    const isUnderExec = (): boolean => isSupervisor(this.#view.process(path).live?.identity)
+    if (file === undefined && !getOrInsert(this.#isUnderExec, path, isUnderExec)) return false
+    const respelling = (): Respelling => this.#view.respelling(before.record, record, this.#blob)
+    return getOrInsert(this.#respellings, name, respelling)(labels, file)
   }
 
   /** The hash of the value that was live at a time; empty if the history does not reach back so far. */
@@ -102,13 +101,10 @@ export class Values {
     const rules = isAll ? ALL_KEYS : marks && startOnlyOf(marks)
     if (!rules) return []
     const hashes = [this.before(name, labels), this.after(name, labels)]
-    const id = [name, isAll, ...hashes].join()
-    const known = this.#startOnly.get(id)
-    if (known) return known
-    const [before, after] = hashes.map((hash) => (hash === '' ? undefined : this.#blob(hash)))
-    const keys = before && after ? startOnlyChanges(parseValue(before), parseValue(after), rules) : []
-    this.#startOnly.set(id, keys)
-    return keys
+    return getOrInsert(this.#startOnly, [name, isAll, ...hashes].join(), () => {
+      const [before, after] = hashes.map((hash) => (hash === '' ? undefined : this.#blob(hash)))
+      return before && after ? startOnlyChanges(parseValue(before), parseValue(after), rules) : []
+    })
   }
 
   /** Identifies the content of a rendered file. `what` is `NAME` or `NAME#/pointer`. */
@@ -116,12 +112,10 @@ export class Values {
     const [name = '', pointer = ''] = what.split(/#(.*)/s)
     const hash = name === '' ? '' : hashOf(name)
     if (hash === '' || pointer === '') return hash
-    const known = this.#parts.get(hash + pointer)
-    if (known !== undefined) return known
-    const bytes = this.#blob(hash)
-    const part = (bytes && exactJson(atPointer(parseExact(decodeText(bytes)), pointer))) ?? hash
-    this.#parts.set(hash + pointer, part)
-    return part
+    return getOrInsert(this.#parts, hash + pointer, () => {
+      const bytes = this.#blob(hash)
+      return (bytes && exactJson(atPointer(parseExact(decodeText(bytes)), pointer))) ?? hash
+    })
   }
 
   #newest(name: string): ConfigRecord | undefined {

@@ -3,6 +3,7 @@
 import { type Reply, type Request__Output, type RequestBatch__Output, roughSize, serverFrame } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { statusOf } from '../wire/frames.js'
 import type { SessionLimits, SessionView } from '../wire/options.js'
 import type { OutboundStream } from './session.js'
@@ -147,12 +148,7 @@ export class Requests {
   }
 
   #pending(stream: OutboundStream): Pending {
-    let pending = this.#allPending.get(stream)
-    if (!pending) {
-      pending = { inFlight: 0, replies: [], onSent: [] }
-      this.#allPending.set(stream, pending)
-    }
-    return pending
+    return getOrInsert(this.#allPending, stream, () => ({ inFlight: 0, replies: [], onSent: [] }))
   }
 }
 

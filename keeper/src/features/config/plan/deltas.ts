@@ -1,6 +1,7 @@
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { diffValues } from '../../../compiler/diff/diff.js'
 import { type TypeChange, typeChanges } from '../../../compiler/diff/type-changes.js'
 import type { Json } from '../../../compiler/text/json.js'
@@ -63,13 +64,11 @@ export interface Comparison {
 /** Creates a `Comparison` that caches parsed values. Use one per config: 10,000 configs do not fit in memory. */
 export function comparisonOf({ fresh, stored }: ValueSource): Comparison {
   const parsed = new Map<string, Json | undefined>()
-  const read = (hash: string): Json | undefined => {
-    if (!parsed.has(hash)) {
+  const read = (hash: string): Json | undefined =>
+    getOrInsert(parsed, hash, () => {
       const bytes = fresh.get(hash) ?? stored.blob(hash)
-      parsed.set(hash, bytes && (parseExact(decodeText(bytes)) as Json))
-    }
-    return parsed.get(hash)
-  }
+      return bytes && (parseExact(decodeText(bytes)) as Json)
+    })
   return {
     paths: (from, to) => changedPaths(read(from), read(to)),
     types: (from, to) => {

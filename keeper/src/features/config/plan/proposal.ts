@@ -9,6 +9,7 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { CompileOutput } from '../../../compiler/types.js'
 import type { Guard, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
@@ -125,11 +126,7 @@ export function propose(
 /** Returns a function that gives the digest of a live config. It reads each config once, because there may be thousands. */
 function liveDigests(view: PublishView): (name: string) => string {
   const known = new Map<string, string>()
-  return (name) => {
-    const digest = known.get(name) ?? contentOf(view.config(name)?.record)
-    known.set(name, digest)
-    return digest
-  }
+  return (name) => getOrInsert(known, name, () => contentOf(view.config(name)?.record))
 }
 
 /** The configs that neither the folder nor the source's record has, and that an intervention has revived or removed. */

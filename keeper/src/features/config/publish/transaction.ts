@@ -1,6 +1,7 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { Random } from '../../../base/random.js'
 import { newestChangeSets } from '../../../model/history.js'
 import type { ClientRequest } from '../../../model/records/request.js'
@@ -278,9 +279,7 @@ export class ChangeSetWriter {
   }
 
   #labelsOf(namespace: string): ProcessLabels {
-    const labels = this.#labels.get(namespace) ?? new ProcessLabels().watch(this.#options.member, namespace)
-    this.#labels.set(namespace, labels)
-    return labels
+    return getOrInsert(this.#labels, namespace, () => new ProcessLabels().watch(this.#options.member, namespace))
   }
 }
 

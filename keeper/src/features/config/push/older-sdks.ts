@@ -2,6 +2,7 @@
 
 import { parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Target } from './target.js'
 
@@ -19,9 +20,7 @@ export function startOnlyFinder(store: Pick<StoreReader, 'blob'>): (hash: string
     return before && after ? startOnlyChanges(parseValue(before), parseValue(after), target.startOnly ?? []) : [WHOLE]
   }
   return (hash, target) => {
-    const byHash = known.get(target) ?? new Map<string, readonly string[]>()
-    const keys = byHash.get(hash) ?? compare(hash, target)
-    known.set(target, byHash.set(hash, keys))
-    return keys
+    const byHash = getOrInsert(known, target, () => new Map())
+    return getOrInsert(byHash, hash, () => compare(hash, target))
   }
 }

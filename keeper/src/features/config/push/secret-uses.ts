@@ -2,6 +2,7 @@
 
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { hashFor } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -92,10 +93,10 @@ export class SecretUses {
     const hash = hashFor(record, labels)
     if (hash === '') return []
     if (record.overlays.length === 0) return namesOf(record)
-    const json = named.has(hash) ? '' : decodeText(this.#store.blob(hash) ?? new Uint8Array())
-    const names = named.get(hash) ?? namesOf(record).filter((one) => hasPlaceholderOf(json, one))
-    named.set(hash, names)
-    return names
+    return getOrInsert(named, hash, () => {
+      const json = decodeText(this.#store.blob(hash) ?? new Uint8Array())
+      return namesOf(record).filter((one) => hasPlaceholderOf(json, one))
+    })
   }
 
   /** Returns when a period ends. Processes still get a replaced revision until the rollout of the next one ends. */

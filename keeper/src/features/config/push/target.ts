@@ -4,6 +4,7 @@ import { hash } from 'node:crypto'
 import { ALL_KEYS } from '@keeper/proto/wire'
 import { encodeText } from '../../../base/codec.js'
 import type { KeeperError } from '../../../base/errors.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { parseJson } from '../../../compiler/formats/json.js'
 import { bareSyntaxOf, syntaxOf } from '../../../compiler/formats/syntax.js'
 import { filesOfVariant } from '../../../compiler/rewrite/spelling.js'
@@ -81,11 +82,7 @@ export const dueTarget = (target: Target, revision: number): Target =>
 /** Gives each target one twin with `fields`, so that the processes of a role share its encoded bytes. */
 function twinsWith(fields: Partial<Target>): (target: Target) => Target {
   const twins = new WeakMap<Target, Target>()
-  return (target) => {
-    const twin = twins.get(target) ?? { ...target, ...fields }
-    twins.set(target, twin)
-    return twin
-  }
+  return (target) => getOrInsert(twins, target, () => ({ ...target, ...fields }))
 }
 
 /** The target for a process that reads every key only at its start. */
@@ -111,10 +108,8 @@ const bySyntax = new WeakMap<Target, Map<string, Target>>()
 /** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
 export function withSyntax(target: Target, syntax: string | undefined): Target {
   if (syntax === undefined || syntax === target.syntax) return target
-  const twins = bySyntax.get(target) ?? new Map<string, Target>()
-  const twin = twins.get(syntax) ?? { ...target, syntax }
-  bySyntax.set(target, twins.set(syntax, twin))
-  return twin
+  const twins = getOrInsert(bySyntax, target, () => new Map())
+  return getOrInsert(twins, syntax, () => ({ ...target, syntax }))
 }
 
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */

@@ -1,5 +1,6 @@
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { readSession } from '../../../model/process.js'
 import { readRecords, type Stored } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord, CommandTarget } from '../../../model/records/control.js'
@@ -155,9 +156,7 @@ export class CommandRunner implements Reconciler {
     for (const target of targets) {
       const session = this.#sessionOf(target)
       if (!session) continue
-      const some = byMember.get(session.record.member) ?? []
-      some.push(target)
-      byMember.set(session.record.member, some)
+      getOrInsert(byMember, session.record.member, () => []).push(target)
       const until = run.asked.get(target.path)?.until ?? this.#deadline(run)
       run.asked.set(target.path, { stream: session.modRevision, until })
     }

@@ -1,0 +1,12 @@
+/** A `Map` or a `WeakMap`. */
+interface Keyed<Key, Value> {
+  has(key: Key): boolean
+  get(key: Key): Value | undefined
+  set(key: Key, value: Value): unknown
+}
+
+/** The key's value. A missing one is made and added first. As `getOrInsertComputed` of maps, which Node 24 lacks. */
+export function getOrInsert<Key, Value>(map: Keyed<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
+  if (!map.has(key)) map.set(key, make())
+  return map.get(key) as Value
+}
