@@ -16,7 +16,7 @@ import { type FinalStateRecord, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { parseSelector, selects } from '../../model/selector.js'
 import { StatusReader } from '../../model/status/read.js'
-import type { LiveRow, RowFilter } from '../../model/status/row.js'
+import type { LiveRow } from '../../model/status/row.js'
 import { reasonWithRefusals, shownHealth } from '../../model/status/status.js'
 import { fencedProcesses } from '../../session/fenced.js'
 import type { Caller } from '../../session/grpc/calls.js'
@@ -36,32 +36,9 @@ export interface ListSources {
 
 export type ListContext = Platform & ListSources
 
-interface Gathered {
-  readonly rows: readonly LiveRow[]
-  /** The members whose sessions are unknown, and the names of those whose samples or loads are. */
-  readonly silent: readonly number[]
-  readonly withoutUsage: readonly string[]
-}
-
-async function gather(context: ListContext, filter: RowFilter): Promise<Gathered> {
-  const { rows, silent } = await context.rows.gather({ ...filter, withDetails: true })
-  const withProcesses = silent.filter((id) => rows.some(({ member }) => member === id))
-  return { rows, silent: withProcesses, withoutUsage: silent.map((id) => context.hub.nameOf(id)) }
-}
-
-/** Lists the sessions from all members, followed by the fenced processes: those that a newer process replaced. */
-async function listSessions(
-  context: ListContext,
-  namespace: string,
-  target: string,
-): Promise<{ instances: InstanceView[]; unreachableMembers: string[] }> {
-  if (!isDefault(namespace)) return { instances: [], unreachableMembers: [] }
-  const { rows, silent } = await gather(context, { target })
-  return {
-    instances: sessionViews(context, rows, target),
-    unreachableMembers: silent.map((id) => context.hub.nameOf(id)),
-  }
-}
+/** The members whose sessions are unknown. Of the other `silent` ones, only the samples and loads are. */
+const withSessions = (rows: readonly LiveRow[], silent: readonly number[]): number[] =>
+  silent.filter((id) => rows.some(({ member }) => member === id))
 
 /** Only the default namespace has sessions. */
 const isDefault = (namespace: string): boolean => namespace === '' || namespace === DEFAULT_NAMESPACE
@@ -74,17 +51,18 @@ export async function listProcesses(
   const { member, quorum, hub } = context
   // A wrong target is refused here, before a member is asked.
   if (target !== '') parseSelector(target)
-  if (sessionsOnly || !isDefault(namespace)) {
-    const { instances, unreachableMembers } = await listSessions(context, namespace, target)
+  if (!isDefault(namespace)) return {}
+  if (sessionsOnly) {
+    const { rows, silent } = await context.rows.gather({ target, withDetails: true })
     return {
-      processes: joinProcesses({ sessions: instances, lifecycles: [], placements: [], usage: [] }),
-      unreachableMembers,
+      processes: joinProcesses({ sessions: sessionViews(context, rows, target) }),
+      unreachableMembers: withSessions(rows, silent).map((id) => hub.nameOf(id)),
     }
   }
   const oldSinceMs = await quorum.read({ orOld, signal })
   const lifecycles = context.lifecycles(target)
   const [gathered, placements] = await Promise.all([
-    gather(context, { target, ...(withReaders && { withReaders }) }),
+    context.rows.gather({ target, withDetails: true, ...(withReaders && { withReaders }) }),
     context.placements(target, rights, withAgentUsage),
   ])
   const rows = gathered.rows.map((row) => readableBy(rights, row))
@@ -97,7 +75,8 @@ export async function listProcesses(
   })
   const listed = new Set(joined.map(({ role, name }) => `${role}/${name}`))
   const readers = rows.filter(({ path, reader }) => withReaders && reader && !listed.has(path))
-  const statuses = new StatusReader(member.store, quorum.moment(), rows, gathered.silent)
+  const unreachable = withSessions(rows, gathered.silent)
+  const statuses = new StatusReader(member.store, quorum.moment(), rows, unreachable)
   return {
     processes: [
       ...joined.map((entry) =>
@@ -107,8 +86,8 @@ export async function listProcesses(
     ],
     roles: roleSummaries(member.store).filter(({ role }) => rights.may('read', role)),
     oldSinceMs,
-    unreachableMembers: gathered.silent.map((id) => hub.nameOf(id)),
-    membersWithoutUsage: [...gathered.withoutUsage],
+    unreachableMembers: unreachable.map((id) => hub.nameOf(id)),
+    membersWithoutUsage: gathered.silent.map((id) => hub.nameOf(id)),
   }
 }
 
@@ -142,6 +121,7 @@ function withStatus(
   }
 }
 
+/** The sessions from all members, followed by the fenced processes: those that a newer process replaced. */
 function sessionViews(context: ListContext, rows: readonly LiveRow[], target: string): InstanceView[] {
   const selector = target === '' ? undefined : parseSelector(target)
   const live = rows.flatMap(({ details, connected, member, silentMs = 0 }): InstanceView[] => {
