@@ -4,6 +4,7 @@
  */
 
 import { briefList } from '../../base/brief-list.js'
+import { groupBy } from '../../base/lists.js'
 import { instanceOf, isAgentsSession, pathOf, roleOf } from '../../model/process.js'
 import type { PublisherLeaseRecord } from '../../model/records/config.js'
 import type { InstanceRecord } from '../../model/records/process.js'
@@ -151,26 +152,19 @@ const SHOWN = 5
 
 /** The entries of one batch by namespace. Each group is merged at the position of its first entry. */
 export function mergeEntries(all: readonly NewEntry[]): Map<string, TimelineEntry[]> {
-  const byNamespace = new Map<string, TimelineEntry[]>()
-  const groups = new Map<string, { at: number; names: string[]; first: NewEntry }>()
-  for (const item of all) {
-    const entries = byNamespace.get(item.namespace) ?? []
-    byNamespace.set(item.namespace, entries)
-    const key = item.group && `${item.namespace} ${item.group.key}`
-    const group = key === undefined ? undefined : groups.get(key)
-    if (group && item.group) {
-      group.names.push(item.group.name)
-      entries[group.at] = grouped(group.first, group.names)
-    } else {
-      if (key !== undefined && item.group)
-        groups.set(key, { at: entries.length, names: [item.group.name], first: item })
-      entries.push(item.entry)
-    }
-  }
-  return byNamespace
+  const merged = (some: readonly NewEntry[]): TimelineEntry[] =>
+    Array.from(groupBy(some, (one) => one.group?.key ?? one).values(), grouped)
+  return new Map(
+    Array.from(
+      groupBy(all, (one) => one.namespace),
+      ([namespace, some]) => [namespace, merged(some)],
+    ),
+  )
 }
 
-function grouped({ entry, group }: NewEntry, names: readonly string[]): TimelineEntry {
-  const shown = briefList(names, SHOWN)
-  return { ...entry, text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`, names }
+function grouped(some: readonly [NewEntry, ...NewEntry[]]): TimelineEntry {
+  const [{ entry, group }] = some
+  if (!group || some.length === 1) return entry
+  const names = some.flatMap((one) => one.group?.name ?? [])
+  return { ...entry, text: `${names.length} of ${group.of} ${group.verb}: ${briefList(names, SHOWN)}`, names }
 }

@@ -5,10 +5,10 @@ import { briefList } from '../../base/brief-list.js'
 import { Changes } from '../../base/change-flag.js'
 import { principalOf } from '../../model/records/access.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
-import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
+import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../model/records.js'
 import { reasonFor } from '../../model/revert-reasons.js'
 import { endingOf } from '../../model/sentences.js'
-import type { Member } from '../../node/types.js'
+import { watchRecords } from '../../runtime/record-watch.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
 import { causeOnWire } from '../../session/grpc/cause-on-wire.js'
 import { ALL_NAMES, type Rights } from '../../session/rights.js'
@@ -17,50 +17,13 @@ import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
 
-/** Notifies followers of new records. It costs one check per applied entry, and none without followers. */
-class TimelineFeed {
-  readonly #member: Pick<Member, 'onApplied' | 'onReplaced'>
-  readonly #followers = new Set<() => void>()
-  #stops: readonly (() => void)[] = []
-
-  constructor(member: Pick<Member, 'onApplied' | 'onReplaced'>) {
-    this.#member = member
-  }
-
-  /** Returns a function that unsubscribes. */
-  listen(follower: () => void): () => void {
-    if (this.#followers.size === 0) this.#begin()
-    this.#followers.add(follower)
-    return () => {
-      this.#followers.delete(follower)
-      if (this.#followers.size === 0) for (const stop of this.#stops) stop()
-    }
-  }
-
-  #begin(): void {
-    const notify = () => {
-      for (const follower of this.#followers) follower()
-    }
-    const stopApplied = this.#member.onApplied(({ events }) => {
-      if (events.some(({ keyspace, kv }) => keyspace === 'system' && recordPath(kv.key).kind === 'event')) notify()
-    })
-    this.#stops = [stopApplied, this.#member.onReplaced(notify)]
-  }
-}
-
 /** The part of keeper.v1.Control that reads the timeline. */
 export function eventsService(platform: Platform, calls: Calls): Pick<ControlHandlers, 'Events'> {
-  const feed = new TimelineFeed(platform.member)
-  return {
-    Events: calls.serverStream(async (request, sink, caller) => {
-      await streamEvents(platform, feed, request, sink, caller)
-    }),
-  }
+  return { Events: calls.serverStream((request, sink, caller) => streamEvents(platform, request, sink, caller)) }
 }
 
 async function streamEvents(
   { member, quorum }: Platform,
-  feed: TimelineFeed,
   request: EventsRequest__Output,
   sink: Sink<EventBatch>,
   { signal, rights }: Caller,
@@ -69,7 +32,7 @@ async function streamEvents(
   const oldSinceMs = await quorum.read({ orOld: request.orOld && !request.follow, signal })
   const { store } = member
   const changes = new Changes(signal)
-  const stop = feed.listen(() => changes.note())
+  const stop = watchRecords(member, namespace, ['event'], () => changes.note())
   signal.addEventListener('abort', stop, { once: true })
   const byProcess = request.process !== ''
   const filterNow = (): EntryFilter => (byProcess ? processFilter(store, namespace, rights, request) : () => true)
