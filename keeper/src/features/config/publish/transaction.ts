@@ -200,7 +200,7 @@ export class ChangeSetWriter {
     plan: ChangeSetPlan,
   ): PublishResult | Promise<PublishResult | undefined> {
     if (plan.guards.length > 0) return this.#park(write, view, plan)
-    if (!write.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(write, plan)
+    if (!write.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(write, view, plan)
     return unchanged(view, plan)
   }
 
@@ -221,9 +221,9 @@ export class ChangeSetWriter {
   }
 
   /** Writes the blobs and proposes the transaction. Resolves with undefined if the store changed since the plan. */
-  async #writePlan(write: WriteRequest, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
+  async #writePlan(write: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { member } = this.#options
-    const { puts, deletes, deltas, held, files, secret } = plan
+    const { puts, deletes, deltas, secret } = plan
     const blobs = blobsOf(write, plan)
     const written = this.#putBlobs(write, blobs)
     // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
@@ -232,20 +232,14 @@ export class ChangeSetWriter {
     for (const { hash, bytes } of blobs) member.store.cacheBlob(hash, bytes)
     const changed = deltas.length > 0 || secret !== undefined
     const result = {
+      ...unchanged(view, plan),
       changed,
       changeSet: changed ? write.changeSet : '',
-      deltas,
-      touches: touchGroupsOf(plan.touches),
-      diagnostics: [],
-      held,
-      ...(files && { files }),
-      ...(secret && { secret }),
-      ...stepsOf(plan.rollouts),
       ...plannedWatch(plan),
     }
     const answer = new Writes()
     // The revision is not known yet. It is later read from the stored result's own record.
-    storeResult(answer, write, { ...result, revision: 0 })
+    storeResult(answer, write, result)
     const txn = {
       compares: [...plan.compares, ...answer.compares, ...(write.guardedBy ?? [])],
       success: [...puts, ...deletes, ...answer.puts],

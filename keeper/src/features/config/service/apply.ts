@@ -31,22 +31,26 @@ import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { type Differ, differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
 
-/** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
-export async function gather(
-  requests: AsyncIterable<ApplyRequest__Output>,
+interface TreeMessage<Header> extends Pick<ApplyRequest__Output, 'file' | 'problem'> {
+  readonly header?: Header | null
+}
+
+/** Reads the files that a client sends for an apply or an edit. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
+export async function gather<Header>(
+  requests: AsyncIterable<TreeMessage<Header>>,
   bounds: TreeBounds = limits,
-): Promise<{ header: ApplyHeader__Output; tree: SourceTree }> {
+): Promise<{ header: Header; tree: SourceTree }> {
   const gatherer = new TreeGatherer(bounds)
-  let header: ApplyHeader__Output | undefined
+  let header: Header | undefined
   for await (const request of requests) {
     if (request.header) {
-      if (header) throw new KeeperError('E_FRAME_ORDER', 'an apply has one header')
+      if (header) throw new KeeperError('E_FRAME_ORDER', 'an apply or an edit has one header')
       header = request.header
-    } else if (!header) throw new KeeperError('E_FRAME_ORDER', 'the first message of an apply is its header')
+    } else if (!header) throw new KeeperError('E_FRAME_ORDER', 'the first message of an apply or an edit is its header')
     else if (request.file) gatherer.piece(request.file)
     else if (request.problem) gatherer.problem(diagnosticOf(request.problem))
   }
-  if (!header) throw new KeeperError('E_FRAME_ORDER', 'an apply begins with a header')
+  if (!header) throw new KeeperError('E_FRAME_ORDER', 'an apply or an edit begins with a header')
   return { header, tree: gatherer.tree() }
 }
 

@@ -26,11 +26,10 @@ import { viewOf } from '../records/view.js'
 import type { EditRequest } from '../requests.js'
 import { reviewConfig } from '../review/review-config.js'
 import type { PublishView } from '../types.js'
-import { refusals, wireDiagnostics, wireResult } from './apply.js'
+import { gather, refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
 import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
-import { TreeGatherer } from './tree-gatherer.js'
 import { differFor } from './wire-difference.js'
 
 /** Rejects with E_NOT_FOUND if a config is not live, or if the source has no config that the client may read. */
@@ -131,7 +130,10 @@ export async function edit(
   sink: Sink<WireResult>,
   caller: Caller,
 ): Promise<void> {
-  const { header, files } = await gatherEdit(requests)
+  const { header, tree } = await gather(requests)
+  const { files } = tree
+  if (header.reason.trim() === '') throw new KeeperError('E_INVALID_ARGUMENT', 'an edit needs a reason')
+  if (files.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'an edit without a file')
   let output: CompileOutput | undefined
   const request: EditRequest = {
     ...editOf(header, caller),
@@ -161,22 +163,3 @@ const editOf = (header: EditHeader__Output, caller: Requester) => ({
   affected: affectedLimit(header.maxAffected),
   ...requesterOf(caller),
 })
-
-async function gatherEdit(
-  requests: AsyncIterable<EditRequest__Output>,
-): Promise<{ header: EditHeader__Output; files: readonly SourceFile[] }> {
-  let header: EditHeader__Output | undefined
-  const gatherer = new TreeGatherer(limits)
-  for await (const request of requests) {
-    if (request.header) {
-      if (header) throw new KeeperError('E_FRAME_ORDER', 'an edit has one header')
-      header = request.header
-    } else if (!header) throw new KeeperError('E_FRAME_ORDER', 'the first message of an edit is its header')
-    else if (request.file) gatherer.piece(request.file)
-  }
-  if (!header) throw new KeeperError('E_FRAME_ORDER', 'an edit begins with a header')
-  if (header.reason.trim() === '') throw new KeeperError('E_INVALID_ARGUMENT', 'an edit needs a reason')
-  const { files } = gatherer.tree()
-  if (files.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'an edit without a file')
-  return { header, files }
-}
