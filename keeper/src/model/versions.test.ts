@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { version as own } from '../base/version.js'
-import { agentVersion, announcedVersion, isMixed, versionGroups } from './versions.js'
+import { agentVersion, isMixed, versionGroups } from './versions.js'
 
 const sdk = (number) => `@keeper/sdk ${number} node 20.19.0 +stacks`
 
@@ -15,15 +15,6 @@ test.each([
   ['', own, ''],
 ])('an agent with the SDK "%s" and the version %s runs "%s"', (sdk, version, runs) => {
   expect(agentVersion({ sdk, version })).toBe(runs)
-})
-
-test('the two releases that report 0.1.0 differ in their cluster version', () => {
-  expect([4, 5].map((format) => announcedVersion({ version: '0.1.0', format }))).toEqual(['0.1.0', '0.2.0'])
-})
-
-test('the two releases that report 0.12.0 differ in the hash', () => {
-  expect(announcedVersion({ version: '0.12.0', format: 12 })).toBe('0.12.0')
-  expect(announcedVersion({ version: '0.12.0+0123abcd', format: 13 })).toBe('0.13.0+0123abcd')
 })
 
 const members = [

@@ -5,17 +5,12 @@ import { previousRelease } from '../base/cluster-versions.js'
 import { groupBy } from '../base/lists.js'
 import { AGENT_ROLE } from './records/deploy.js'
 import type { ProcessIdentity } from './records/process.js'
-import type { MemberRecord } from './records.js'
 
-/** The keepers and agents of this release report the number of the one before. That one had no agents. */
-const misnumbered = { reports: '0.1.0', is: '0.2.0', clusterVersion: 5 } as const
+/** The agents of this release report the number of the one before. That one had no agents. */
+const misnumbered = { reports: '0.1.0', is: '0.2.0' } as const
 
 /** Release 0.13.0 reports the number of the one before, too. That one added no hash to its number. */
 const withTrueNumber = (version: string): string => version.replace(/^0\.12\.0\+/, '0.13.0+')
-
-/** The version with which a keeper announced itself last. */
-export const announcedVersion = ({ version, format }: Pick<MemberRecord, 'version' | 'format'>): string =>
-  version === misnumbered.reports && format === misnumbered.clusterVersion ? misnumbered.is : withTrueNumber(version)
 
 /**
  * The version of a live agent. One of 0.12.0 or older reports only the number of its SDK, and its `version` is whatever

@@ -2,21 +2,16 @@ import type { MembersHandlers } from '@keeper/proto'
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { announcedVersion } from '../../model/versions.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Platform } from '../feature.js'
 import type { Members } from './members.js'
-import { readMember } from './records.js'
 import type { MembersAnswer, MemberView } from './types.js'
 
 /** keeper.v1.Members: lists and changes the members of the keeper cluster. */
 export function membersService({ member, quorum, clock }: Platform, members: Members, calls: Calls): MembersHandlers {
-  // The view comes from the leader, which may be of a release that does not correct the version.
-  const versionOf = ({ id, version }: MemberView): string =>
-    announcedVersion({ version, format: readMember(member.store, id)?.record.format ?? 0 })
   const response = (answer: MembersAnswer) => ({
     memberId: answer.id,
-    members: answer.members.map((view) => ({ ...statusOf(view, clock.wall()), version: versionOf(view) })),
+    members: answer.members.map((view) => statusOf(view, clock.wall())),
     clusterId: member.status().identity.clusterId,
   })
   return {
@@ -49,6 +44,7 @@ const statusOf = (view: MemberView, nowMs: number) => ({
   role: view.leads ? 'leader' : view.voter ? 'follower' : view.takesPart ? 'learner' : 'none',
   peer: view.peer,
   clients: [...view.clients],
+  version: view.version,
   joined: view.joined,
   active: view.active,
   silentSinceMs: view.silentMs === undefined ? 0 : Math.round(nowMs - view.silentMs),
