@@ -41,8 +41,6 @@ export interface DeploySpec {
   readonly hostLostMs: number
   /** An agent restarts a process that has been unhealthy for this long; undefined means never. */
   readonly restartAfterMs: number | undefined
-  /** It takes effect through `program.env`. */
-  readonly stacks: boolean
   /** Set for a job. */
   readonly schedule: Schedule | undefined
 }
@@ -191,7 +189,6 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     apart: place?.apart ?? ['zone', 'host'],
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
     restartAfterMs: restartAfter,
-    stacks: stacks === true,
     schedule: at === undefined ? undefined : { cron: at, timeZone, timeoutMs: timeout, retries },
   }
 }

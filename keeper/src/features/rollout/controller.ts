@@ -1,6 +1,7 @@
 import { limits } from '../../base/limits.js'
 import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
@@ -16,7 +17,6 @@ import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
 import type { CompareCanary } from '../telemetry/types.js'
 import { CanaryWatch } from './canary-profiles.js'
-import { gatherReports } from './reports.js'
 import { type Evaluation, evaluate, type LeaderView } from './role-watch.js'
 import type { Deployments } from './types.js'
 
@@ -75,7 +75,13 @@ export class RolloutSteps implements Reconciler {
     const { member, clock, quorum, configs, deployments } = this.#options
     const { id, roles, names, wallMs } = rollout.record
     const now = clock.monotonic()
-    const { rows, isComplete } = await gatherReports(this.#options.rows, rollout)
+    // The heartbeats of the agents prove that their reports are current.
+    const gathered = await this.#options.rows.gather({
+      roles: [AGENT_ROLE, ...roles.map(({ role }) => role)],
+      change: { rollout: id, names, revision: rollout.revision },
+    })
+    const rows = gathered.rows.filter(({ change }) => change)
+    const isComplete = gathered.isCurrentAt(rollout.modRevision)
     const [{ store }, moment] = [member, quorum.moment()]
     const statuses = new StatusReader(store, moment, rows)
     const round = { store, moment, now, statuses, rows: byPath(rows), rollout, deployments, isComplete }

@@ -77,8 +77,8 @@ class RunningMember implements StartedMember {
       fault: (error) => this.#halt(error),
       isStopping: () => this.#stopping !== undefined,
     })
-    this.#parts.state.onApplied((entry) => this.#noteApplied(entry))
-    this.#parts.state.onReplaced((index) => this.#noteReplaced(index))
+    this.#parts.state.applied.add((entry) => this.#noteApplied(entry))
+    this.#parts.state.replaced.add((index) => this.#noteReplaced(index))
     this.#parts.health.changed.add(() => this.#noteTrouble())
   }
 
@@ -121,11 +121,11 @@ class RunningMember implements StartedMember {
   }
 
   onApplied(listener: (applied: AppliedEntry) => void): () => void {
-    return this.#parts.state.onApplied(listener)
+    return this.#parts.state.applied.add(listener)
   }
 
   onReplaced(listener: () => void): () => void {
-    return this.#parts.state.onReplaced(listener)
+    return this.#parts.state.replaced.add(listener)
   }
 
   onLeadership(listener: (leading: boolean, term: number) => void): () => void {

@@ -36,8 +36,8 @@ const noData = new Uint8Array()
 /** Applies committed entries to the state machine, and installs and sends snapshots. */
 export class StatePort {
   readonly #parts: StatePortParts
-  readonly #applied = new Listeners<[applied: AppliedEntry]>()
-  readonly #replaced = new Listeners<[index: number]>()
+  readonly applied: Listeners<[applied: AppliedEntry]> = new Listeners()
+  readonly replaced: Listeners<[index: number]> = new Listeners()
   /** The newest fully received snapshot that is not installed yet. */
   #staged: { readonly snapshot: Snapshot; readonly staged: StagedSnapshot } | undefined
   /** Counts installed snapshots. An installation invalidates the records that were staged before it. */
@@ -68,14 +68,6 @@ export class StatePort {
     return takesPart(this.#confState, id)
   }
 
-  onApplied(listener: (applied: AppliedEntry) => void): () => void {
-    return this.#applied.add(listener)
-  }
-
-  onReplaced(listener: (index: number) => void): () => void {
-    return this.#replaced.add(listener)
-  }
-
   /** Applies committed entries and notifies the listeners. Throws E_HALTED for an unknown command. */
   apply(entries: readonly Entry[]): void {
     const { store } = this.#parts
@@ -85,7 +77,7 @@ export class StatePort {
       if (type !== 'normal') this.#changeMembership(entry)
       const applied = store.apply({ index, term, data: type === 'normal' ? entry.data : noData })
       flusher.applied(entry)
-      this.#applied.call(applied)
+      this.applied.call(applied)
     }
     if (entries.length > 0) flusher.maybeFlush()
   }
@@ -153,7 +145,7 @@ export class StatePort {
     this.#confState = confState
     this.#parts.flusher().replaced(index)
     logger.info({ index }, 'state replaced by a snapshot')
-    this.#replaced.call(index)
+    this.replaced.call(index)
   }
 
   /** Streams the last flush to a member that lags behind the log. */
