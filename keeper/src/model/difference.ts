@@ -1,5 +1,6 @@
 /** A change as a reviewer reads it, and its rows. The command line and the page show the same rows. */
 
+import type { Difference__Output, DiffHunk__Output, DiffPart__Output } from '@keeper/proto'
 import { visible } from '../base/safe-text.js'
 
 /**
@@ -12,32 +13,10 @@ export type DiffKind = 'value' | 'text' | 'list' | 'repeat' | 'comments' | 'file
 /** The first character of a hunk's line. `changed` is an item of a list whose changes follow as parts. */
 export const Mark = { same: ' ', removed: '-', added: '+', changed: '~' } as const
 
-/** See `DiffHunk` in admin.proto. */
-export interface Hunk {
-  readonly beforeStart: number
-  readonly afterStart: number
-  readonly lines: string[]
-}
-
-/** See `DiffPart` in admin.proto. */
-export interface DiffPart {
-  /** A `DiffKind`, or a kind of a later release. */
-  readonly kind: string
-  readonly pointer: string
-  readonly overlays: string[]
-  readonly before: string
-  readonly after: string
-  readonly hunks: Hunk[]
-  readonly removed: number
-  readonly added: number
-}
-
-/** See `Difference` in admin.proto. */
-export interface Difference {
-  readonly parts: DiffPart[]
-  readonly omitted: number
-  readonly skipped: boolean
-}
+export type Hunk = DiffHunk__Output
+/** Its `kind` is a `DiffKind`, or a kind of a later release. */
+export type DiffPart = DiffPart__Output
+export type Difference = Difference__Output
 
 /** A part with the given fields. The others are empty. */
 export const diffPart = (kind: DiffKind, fields: Partial<DiffPart>): DiffPart => ({

@@ -1,6 +1,6 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
-import type { ChangeVerdict__Output } from '@keeper/proto'
+import type { ChangeVerdict__Output, Diagnostic__Output, PathChange__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
 import type { Problem } from '../../model/records/problem.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
@@ -58,21 +58,9 @@ export interface ActionResult {
   readonly plan?: Plan
 }
 
-export interface PathChange {
-  readonly pointer: string
-  readonly beforeJson: string
-  readonly afterJson: string
-}
+export type PathChange = PathChange__Output
 
-export interface Diagnostic {
-  readonly severity: string
-  readonly file: string
-  /** 0: not known. */
-  readonly line: number
-  readonly column: number
-  readonly pointer: string
-  readonly message: string
-}
+export type Diagnostic = Diagnostic__Output
 
 /** The predicted effect of a change. */
 export interface Plan {

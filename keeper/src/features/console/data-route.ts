@@ -116,7 +116,7 @@ export class DataRoute implements Route {
     }
   }
 
-  async #detail({ read }: Detail<object>, exchange: Exchange): Promise<Answer> {
+  async #detail(read: Detail<object>, exchange: Exchange): Promise<Answer> {
     const data = await read(this.#contextOf(exchange))
     if (Buffer.isBuffer(data)) return valueAnswer(data, { ...noStore, 'content-type': 'application/octet-stream' })
     return valueAnswer(jsonOf(data), noStore)

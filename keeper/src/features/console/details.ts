@@ -17,29 +17,27 @@ import type { RequestContext } from './question.js'
 import type { RouteName } from './routes.js'
 import type { Details, TimelineEvent } from './types.js'
 
-export interface Detail<Data, Route extends RouteName = RouteName> {
-  readonly read: (context: RequestContext<Route>) => Promise<Data>
-}
+export type Detail<Data, Route extends RouteName = RouteName> = (context: RequestContext<Route>) => Promise<Data>
 
 export const details: { readonly [Name in keyof Details]: Detail<Details[Name], Name> } & {
   readonly pprof: Detail<Buffer, 'pprof'>
 } = {
-  configs: { read: configs },
-  value: { read: value },
-  history: { read: history },
-  diff: { read: diff },
-  preview: { read: preview },
-  file: { read: liveFile },
-  arrival: { read: arrival },
-  permission: { read: permission },
-  events: { read: events },
-  logs: { read: logs },
-  exits: { read: exits },
-  revisions: { read: revisions },
-  series: { read: series },
-  profiles: { read: profiles },
-  profile: { read: profile },
-  pprof: { read: pprof },
+  configs,
+  value,
+  history,
+  diff,
+  preview,
+  file: liveFile,
+  arrival,
+  permission,
+  events,
+  logs,
+  exits,
+  revisions,
+  series,
+  profiles,
+  profile,
+  pprof,
 }
 
 async function configs({ client, query }: RequestContext<'configs'>): Promise<Details['configs']> {

@@ -1,5 +1,6 @@
 /** The console's JSON types for resource samples, profiles, stacks and exits. */
 
+import type { StackThread__Output } from '@keeper/proto'
 import type { Sampled } from '../../base/profile/ranking.js'
 
 export interface SeriesPoint {
@@ -93,11 +94,7 @@ export interface StackTrace {
   readonly error: string
   readonly blockedMs: number
   readonly omittedThreads: number
-  readonly threads: readonly {
-    readonly count: number
-    readonly omittedFrames: number
-    readonly frames: readonly { readonly name: string; readonly file: string; readonly line: number }[]
-  }[]
+  readonly threads: readonly StackThread__Output[]
 }
 
 /** See KeptExit in agent.proto. */

@@ -3,7 +3,7 @@
  * A field that 0.14.0 lacks is optional, because `keeper console` shows this page for its keepers too.
  */
 
-import type { ChangeVerdict__Output } from '@keeper/proto'
+import type { ChangeVerdict__Output, KeyList__Output, KeyReport__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
 import type { Authored } from '../../model/records/config.js'
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
@@ -83,18 +83,10 @@ export interface LedgerRow {
 }
 
 /** Some keys of a config: the first few, and the number of all. */
-export interface KeyList {
-  readonly first: readonly string[]
-  readonly count: number
-}
+export type KeyList = KeyList__Output
 
 /** How the live value of a config fits the type of some processes of one role. As in `keeper ledger --output json`. */
-export interface KeyReport {
-  readonly role: string
-  readonly processes: number
-  readonly ignored: KeyList | null
-  readonly unset: KeyList | null
-}
+export type KeyReport = KeyReport__Output
 
 /** As in `keeper events --output json`. */
 export interface TimelineEvent extends Authored {
@@ -165,18 +157,7 @@ export interface Rollout extends Authored {
   readonly errorsOfOthers: number
   /** True if no step begins, because too many hosts or processes are silent. */
   readonly braked: boolean
-  /** As `ChangeVerdict` in rollout.proto. */
-  readonly verdict?: {
-    readonly state: string
-    readonly changed: number
-    readonly changedWell: number
-    readonly unchanged: number
-    readonly unchangedWell: number
-    readonly sickBefore: readonly string[]
-    readonly sickBeforeCount: number
-    readonly idleStandbys: number
-    readonly doubted: readonly string[]
-  } | null
+  readonly verdict?: ChangeVerdict__Output | null
   readonly profiles?: CanaryProfiles | null
   readonly names: readonly string[]
 }
