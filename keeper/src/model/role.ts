@@ -94,11 +94,11 @@ export const roleDefaults = {
 /** The longest time that the restart of one process may take. */
 export const restartMsOf = ({ drainMs, stopMs, startMs }: RoleSpec): number => drainMs + stopMs + startMs
 
-/** True if agents should run this instance of the role. */
+/** True if agents should run this instance of the role. Those are named `ROLE-0` to `ROLE-(count - 1)`. */
 export function isDeployed(path: string, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
   const [, role, instance = ''] = path.split('/')
-  const number = Number(instance.slice(`${role}-`.length))
-  return deploy !== undefined && instance === `${role}-${number}` && number < deploy.count
+  const [, prefix, number] = /^(.*)-(0|[1-9]\d*)$/s.exec(instance) ?? []
+  return prefix === role && Number(number) < (deploy?.count ?? 0)
 }
 
 /** The JSON of a role file. A file from before role files had a schema may hold anything. */

@@ -16,6 +16,7 @@ import type {
 import { type AgentAsk, fromPlain, type Plain, toPlain } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { batchesBySize } from '../../base/lists.js'
 import type { Moment } from '../../model/health.js'
 import { isUnmanaged, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -130,13 +131,7 @@ async function placements(
 ): Promise<PlacementsResponse> {
   const pathOfView = ({ role, name }: PlacementView): string => `${role}/${name}`
   const all = placementViews(context, target, rights).filter((view) => pathOfView(view) > after)
-  const views: PlacementView[] = []
-  let bytes = 0
-  for (const view of all) {
-    bytes += JSON.stringify(view).length
-    if (bytes > limits.placementsPageBytes) break
-    views.push(view)
-  }
+  const [views = []] = batchesBySize(all, limits.placementsPageBytes, (view) => JSON.stringify(view).length)
   if (withUsage) await addUsage(context.questions, views)
   const last = views.at(-1)
   return { placements: views, next: last && views.length < all.length ? pathOfView(last) : '' }

@@ -3,14 +3,13 @@
 import { limits } from '../../base/limits.js'
 import { type Health, type Moment, OUTLIVED_FACTOR } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
-import { instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
+import { processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProblemRecord } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
-import type { RoleSpec } from '../../model/role.js'
-import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
+import { deployedPaths, isDeployed, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
 import type { Fault } from '../../model/status/fault.js'
 import { StatusReader } from '../../model/status/read.js'
@@ -154,7 +153,7 @@ export class ProcessSymptoms {
     if (role.slots !== undefined) this.#dueSlots.add(roleOf(path))
     if (placement) this.#hosts.set(path, placement.host)
     else this.#hosts.delete(path)
-    const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
+    const isThere = live !== undefined || placement !== undefined || isDeployed(path, role)
     if (isThere && changesWithTime(process, statuses.of(process))) this.#watched.set(path, process)
     else this.#watched.delete(path)
     const lostMs = isThere || stopped ? undefined : this.#lostSince(path, moment.nowMs)
@@ -208,13 +207,6 @@ export class ProcessSymptoms {
 /** False for a process that stays fine until one of its records changes, or its keeper reports a fault. */
 const changesWithTime = ({ live, placement }: Process, { health, faults, expected }: ProcessStatus): boolean =>
   health.state !== 'healthy' || faults.length > 0 || placement?.job?.isDue === true || (!live && expected.length > 0)
-
-/** Whether the path is one of the role's deployed instances, which are named `ROLE-0` to `ROLE-(count - 1)`. */
-function isWanted(path: string, { deploy }: RoleSpec): boolean {
-  const prefix = `${path.split('/')[1]}-`
-  const number = instanceOf(path).startsWith(prefix) ? instanceOf(path).slice(prefix.length) : ''
-  return /^(?:0|[1-9]\d*)$/.test(number) && Number(number) < (deploy?.count ?? 0)
-}
 
 /**
  * Is the successor of a hung or leaking process too young to prove recovery? A restart or a move clears the recorded
