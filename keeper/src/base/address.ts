@@ -1,4 +1,4 @@
-import { KeeperError } from './errors.js'
+import { invalidArgument } from './errors.js'
 
 export interface HostPort {
   readonly host: string
@@ -10,7 +10,7 @@ export interface HostPort {
 export function parseHostPort(text: string): HostPort {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s]+)):(\d{1,5})$/.exec(text)
   const port = Number(match?.[3])
-  if (!match || port > 65_535) throw new KeeperError('E_INVALID_ARGUMENT', `expected host:port, got "${text}"`)
+  if (!match || port > 65_535) throw invalidArgument(`expected host:port, got "${text}"`)
   return { host: match[1] ?? match[2] ?? '', port }
 }
 

@@ -5,7 +5,7 @@ import { createSecureContext } from 'node:tls'
 import { fileNameTrouble, readCredentialFile } from '@keeper/proto/wire'
 import { authoritiesOf, certificatesIn, endOf, isSameAuthority, nameOf, trustOf } from './certificate-chain.js'
 import type { CancelTimer, Clock } from './clock.js'
-import { asKeeperError, KeeperError } from './errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from './errors.js'
 import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import type { Certificates } from './tls.js'
@@ -210,7 +210,7 @@ function readPem({ cert, key, ca }: CertificateFiles): Pem {
 
 function readText(option: string, file: string): string {
   const fault = fileNameTrouble(option, file)
-  if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
+  if (fault) throw invalidArgument(fault)
   return checked(file, () => readCredentialFile(file).toString())
 }
 

@@ -1,7 +1,7 @@
 /** Points in time, as people write them. */
 
 import { durationOf } from './duration-text.js'
-import { KeeperError } from './errors.js'
+import { invalidArgument } from './errors.js'
 
 /** The first and the last millisecond that a time names: `14:05` is a minute, and `2026-03-01` a day. Unix time. */
 export interface Span {
@@ -22,7 +22,7 @@ export function parseTime(what: string, given: string, nowMs: number, fromMs?: n
   if (span && !Number.isNaN(span.firstMs)) return span
   const expected =
     'a duration (15m, 1h30m), a clock time (14:05, 14:05Z) or a date (yesterday, 2026-03-01, 2026-03-01T14:05:00Z)'
-  throw new KeeperError('E_INVALID_ARGUMENT', `${what}: expected ${expected}, got "${given}"`)
+  throw invalidArgument(`${what}: expected ${expected}, got "${given}"`)
 }
 
 /**
@@ -37,8 +37,7 @@ export function parseTimeRange(
   const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs).firstMs
   const untilMs =
     until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined).lastMs
-  if (untilMs < sinceMs)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
+  if (untilMs < sinceMs) throw invalidArgument(`${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
   return { sinceMs, untilMs }
 }
 

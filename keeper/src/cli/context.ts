@@ -1,6 +1,6 @@
 import { isatty } from 'node:tty'
 import type { Command } from 'commander'
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { shellWord } from '../base/safe-text.js'
 import { type Connection, type ConnectionOptions, connectionOf, connectionVariables } from '../client/connection.js'
@@ -148,7 +148,7 @@ async function runAtSeveral<Options, Args>(run: Run<Options, Args>, choice: Choi
 }
 
 export const oneSiteError = (what: string): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `${what} is for one site at a time: name one with --site NAME`)
+  invalidArgument(`${what} is for one site at a time: name one with --site NAME`)
 
 /** Throws E_BAD_NAME for an invalid namespace, such as '' from a script's unset variable. */
 function surroundingsOf({ command, signal }: { command: Command; signal: AbortSignal }): Omit<Context, 'client'> {

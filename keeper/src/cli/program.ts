@@ -1,5 +1,5 @@
 import { Command, CommanderError, Option } from 'commander'
-import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
+import { asKeeperError, ExitCode, invalidArgument, type KeeperError } from '../base/errors.js'
 import { versionNumber } from '../base/version.js'
 import { isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
@@ -143,7 +143,7 @@ function report(error: KeeperError, json: boolean, { env, stderr }: ProcessIo): 
 function refuseMarkdown(command: Command): void {
   if (command.optsWithGlobals().output !== 'markdown' || nameOf(command) === 'plan') return
   const message = `--output markdown is only for \`keeper plan\`; \`keeper ${nameOf(command)}\` takes text or json`
-  throw new KeeperError('E_INVALID_ARGUMENT', message)
+  throw invalidArgument(message)
 }
 
 /** The options and commands that accept an empty string, which means the whole value, every key, or an empty value. */
@@ -189,9 +189,9 @@ async function refuseInlineKeys(command: Command): Promise<void> {
   for (const [name, value] of given) {
     const fault =
       namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ [<[].*/, ''), value)
-    if (fault) throw new KeeperError('E_INVALID_ARGUMENT', fault)
+    if (fault) throw invalidArgument(fault)
   }
 }
 
 const blankError = (what: string, isNeeded: boolean): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `${what} is empty: give it a value${isNeeded ? '' : ', or leave it out'}`)
+  invalidArgument(`${what} is empty: give it a value${isNeeded ? '' : ', or leave it out'}`)

@@ -12,7 +12,7 @@ import {
   tlsTrouble,
 } from '@keeper/proto'
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { versionNumber } from '../base/version.js'
 import { growingWindows } from './growing-windows.js'
@@ -334,10 +334,7 @@ export class KeeperClient {
         ...(requestId !== undefined && { [REQUEST_ID]: requestId }),
       })
     } catch (cause) {
-      throw new KeeperError(
-        'E_INVALID_ARGUMENT',
-        `--token-file, KEEPER_TOKEN_FILE, KEEPER_TOKEN: ${(cause as Error).message}`,
-      )
+      throw invalidArgument(`--token-file, KEEPER_TOKEN_FILE, KEEPER_TOKEN: ${(cause as Error).message}`)
     }
   }
 

@@ -1,6 +1,6 @@
 import type { TlsFiles } from '@keeper/proto'
 import { parseHostPort } from '../base/address.js'
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, type KeeperError } from '../base/errors.js'
 import type { ClientOptions } from './client.js'
 
 /** The global options that say where the keepers are, and who the client is. */
@@ -42,10 +42,7 @@ export const connectionOf = (options: ConnectionOptions, token: string | undefin
 /** Returns the TLS settings from the global options, or undefined for a connection without TLS. */
 export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: ConnectionOptions): TlsFiles | undefined {
   if ((cert === undefined) !== (key === undefined))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      '--cert and --key go together. For a command with a --key of its own, set KEEPER_KEY',
-    )
+    throw invalidArgument('--cert and --key go together. For a command with a --key of its own, set KEEPER_KEY')
   if (cacert === undefined && cert === undefined && tlsServerName === undefined && !tls) return undefined
   return {
     ...(tlsServerName === undefined ? {} : { serverName: tlsServerName }),
@@ -61,7 +58,6 @@ export function parseEndpoints(text: string): string[] {
     .map((part) => part.trim())
     .filter(Boolean)
   for (const endpoint of endpoints) parseHostPort(endpoint)
-  if (endpoints.length === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--endpoints: expected host:port[,host:port…]')
+  if (endpoints.length === 0) throw invalidArgument('--endpoints: expected host:port[,host:port…]')
   return endpoints
 }

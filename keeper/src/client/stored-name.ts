@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ConfigSummary__Output } from '@keeper/proto'
 import { briefList } from '../base/brief-list.js'
-import { asKeeperError, KeeperError } from '../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../base/errors.js'
 import { isOwnFile, plainName, qualifiedName, UNNAMED_SOURCE } from '../model/sources.js'
 import type { SitesFile } from './sites/file.js'
 import type { ClientContext } from './types.js'
@@ -45,7 +45,7 @@ export function sourceNameOf(dir: string, { source, sitesFile }: SourceOptions):
   const { name, dir: own } = sitesFile.source
   if (realPath(dir) === realPath(own)) return name
   const message = `${sitesFile.path} names the source ${name} for ${own} only: give ${dir} a name of its own with --source NAME, or correct sourceDir`
-  throw new KeeperError('E_INVALID_ARGUMENT', message)
+  throw invalidArgument(message)
 }
 
 /** The source name of a directory, and the stored names of the configs in `--release`. */

@@ -1,5 +1,5 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
-import { GrpcStatus, KeeperError } from '../base/errors.js'
+import { GrpcStatus, invalidArgument, type KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { wireStatus } from '../session/grpc/wire-status.js'
 
@@ -58,7 +58,7 @@ export const emptyAnswer = (status: number, headers: OutgoingHttpHeaders = {}): 
 })
 
 export function methodNotAllowed(allow: string): Answer {
-  const answer = errorAnswer(new KeeperError('E_INVALID_ARGUMENT', `${allow} only`))
+  const answer = errorAnswer(invalidArgument(`${allow} only`))
   return { ...answer, status: 405, headers: { ...answer.headers, allow } }
 }
 

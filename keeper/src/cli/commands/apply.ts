@@ -1,7 +1,7 @@
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { applyAnswering, directoryHeader, hasReverted, sendApply } from '../../client/applying.js'
 import { exact } from '../../client/exact.js'
 import { authorOf, commitAuthor } from '../../client/git/author.js'
@@ -101,13 +101,9 @@ async function readRequest(path: string, options: Options, context: Context): Pr
     return { header: exact<ApplyHeader>()({ ...own, ...common }), tree: await readDirectory(path, context.output) }
   }
   if (options.source !== undefined || options.takeover || options.release.length > 0 || options.now)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      'a plan has its --source, --takeover, --release and --now: make it with those',
-    )
+    throw invalidArgument('a plan has its --source, --takeover, --release and --now: make it with those')
   const { header, tree } = await readPlanFile(path)
-  if (header.namespace !== namespace)
-    throw new KeeperError('E_INVALID_ARGUMENT', `the plan is for --namespace ${header.namespace}`)
+  if (header.namespace !== namespace) throw invalidArgument(`the plan is for --namespace ${header.namespace}`)
   // The plan already showed the type changes.
   return {
     header: exact<ApplyHeader>()({

@@ -6,7 +6,7 @@ import type {
   RunCommandRequest,
 } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument } from '../../base/errors.js'
 import { safeJson } from '../../base/safe-text.js'
 import { exact } from '../../client/exact.js'
 import { authorOf } from '../../client/git/author.js'
@@ -192,6 +192,6 @@ function checkedJson(text: string): string {
     if (text !== '') JSON.parse(text)
     return text
   } catch {
-    throw new KeeperError('E_INVALID_ARGUMENT', `the arguments are not valid JSON: ${text}`)
+    throw invalidArgument(`the arguments are not valid JSON: ${text}`)
   }
 }

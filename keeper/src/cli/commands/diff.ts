@@ -1,7 +1,7 @@
 import type { ConfigView__Output, PlannedConfig__Output } from '@keeper/proto'
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument } from '../../base/errors.js'
 import { storedName } from '../../client/stored-name.js'
 import { diffValues } from '../../compiler/diff/diff.js'
 import { emitParts } from '../../compiler/diff/parts.js'
@@ -42,8 +42,7 @@ export function diffCommand(): Command {
         async (context, [given, from, to], options) => {
           const name = await storedName(context, given)
           if (options.live !== undefined) {
-            if (from !== undefined || options.as !== undefined)
-              throw new KeeperError('E_INVALID_ARGUMENT', '--live takes a name alone')
+            if (from !== undefined || options.as !== undefined) throw invalidArgument('--live takes a name alone')
             return diffLive(context, name, options.live)
           }
           if (options.as !== undefined) return diffAs(context, name, from ?? '~1', to, options.as)

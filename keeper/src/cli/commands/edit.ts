@@ -1,6 +1,6 @@
 import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { exact } from '../../client/exact.js'
 import { authorOf } from '../../client/git/author.js'
@@ -125,7 +125,7 @@ async function editUntilAccepted(
     })
     if (result.ok && dryRun) {
       const message = `an overlay cannot hold this edit, and nothing was changed: edit one file with --file ${live.path}`
-      throw await withDraftPath(new KeeperError('E_INVALID_ARGUMENT', message), draft, text)
+      throw await withDraftPath(invalidArgument(message), draft, text)
     }
     if (result.ok) {
       await draft.discard()

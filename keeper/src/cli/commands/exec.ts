@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { goCapture, scrape } from '@keeper/agent/programs'
 import type { JoinOptions, Keeper } from '@keeper/sdk'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseEndpoints, tlsFiles } from '../../client/connection.js'
 import type { Joining } from '../../client/sites/joining.js'
@@ -102,10 +102,7 @@ async function exec({ output, signal }: Context, [command]: [string[]], options:
   const log = (line: string) => output.error(`keeper: ${line}`)
   const reload = parseSignal(options.signal ?? 'none')
   if (targets.length === 0 && (options.check ?? options.verify ?? options.onChange) !== undefined)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      '--check, --verify and --on-change are about rendered files: add --render',
-    )
+    throw invalidArgument('--check, --verify and --on-change are about rendered files: add --render')
   const up = options.up === undefined ? undefined : parseUp(options.up)
   const metrics =
     options.metrics === undefined ? up && { ...up, path: undefined } : parseUp(options.metrics, {}, '--metrics')
@@ -219,7 +216,6 @@ function joinOptions(
 }
 
 function parseMode(text: string): number {
-  if (!/^0?[0-7]{3}$/.test(text))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--mode: expected an octal mode such as 640, got "${text}"`)
+  if (!/^0?[0-7]{3}$/.test(text)) throw invalidArgument(`--mode: expected an octal mode such as 640, got "${text}"`)
   return Number.parseInt(text, 8)
 }

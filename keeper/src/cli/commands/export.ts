@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { withContext } from '../context.js'
 import { parseDuration } from '../input/arguments.js'
@@ -53,12 +53,11 @@ const zooKeeperCommand = (): Command =>
     .action(
       withContext<Flags, [string]>(async (context, [path], { out, wait, timeout, ...flags }) => {
         const given = path.replace(/(?<=.)\/$/, '')
-        if (!isValidPath(given))
-          throw new KeeperError('E_INVALID_ARGUMENT', `expected a path such as /billing, got ${path}`)
+        if (!isValidPath(given)) throw invalidArgument(`expected a path such as /billing, got ${path}`)
         const prefix = new Prefix(flags.prefix)
         const root = prefix.onKeeper(given)
         if (flags.abort) return (await import('../zookeeper/target.js')).abortMove(context, root)
-        if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', 'give --out DIR for the snapshot')
+        if (out === undefined) throw invalidArgument('give --out DIR for the snapshot')
         const { exportTree } = await import('../zookeeper/export.js')
         return exportTree(context, {
           ...flags,

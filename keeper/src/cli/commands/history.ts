@@ -8,7 +8,7 @@ import type {
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { authorOf } from '../../client/git/author.js'
 import { storedName } from '../../client/stored-name.js'
@@ -50,8 +50,7 @@ export function historyCommand(): Command {
           const { diff = false, changesets = false } = options
           const limit = parseWhole('--limit', options.limit, 0, COUNT_MAX)
           // Exactly one of a name and `--changesets` is required.
-          if (changesets === (name !== undefined))
-            throw new KeeperError('E_INVALID_ARGUMENT', 'give the name of a config, or --changesets')
+          if (changesets === (name !== undefined)) throw invalidArgument('give the name of a config, or --changesets')
           const what = { namespace: context.namespace, limit, diff }
           if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))
           else

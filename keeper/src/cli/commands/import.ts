@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { CompileOutput } from '../../compiler/types.js'
 import { type Context, withContext } from '../context.js'
@@ -43,7 +43,7 @@ interface SourceKind {
 function loginOf(options: Options, variables: Login = {}): Login {
   const [user, password] = (options.user ?? options.auth ?? variables.user)?.split(/:(.*)/s) ?? []
   const token = (options.token ?? variables.token)?.trim()
-  if (token && /[^ -~]/.test(token)) throw new KeeperError('E_INVALID_ARGUMENT', '--token: expected one line of ASCII')
+  if (token && /[^ -~]/.test(token)) throw invalidArgument('--token: expected one line of ASCII')
   return { user, password: options.password ?? password ?? variables.password, token }
 }
 
@@ -179,10 +179,7 @@ function kindCommand({ name, from, what, example, open }: SourceKind): Command {
         return importTree(context, place, { ...options, auth: digestOf(options) })
       }
       if (options.out === undefined)
-        throw new KeeperError(
-          'E_INVALID_ARGUMENT',
-          'give --out DIR for config files, or --tree for ZooKeeper’s clients',
-        )
+        throw invalidArgument('give --out DIR for config files, or --tree for ZooKeeper’s clients')
       return importFrom(context, await open(place, options), options)
     }),
   )

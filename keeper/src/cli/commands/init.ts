@@ -1,21 +1,14 @@
 import { homedir } from 'node:os'
 import { basename, join, resolve, sep } from 'node:path'
 import { Command } from 'commander'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
 import { isSiteName } from '../../client/sites/file.js'
 import { SITES_FILE } from '../../compiler/source/naming.js'
 import { type Context, withContext } from '../context.js'
 import type { Written } from '../init/cluster.js'
-import {
-  ADMIN,
-  endpointOf,
-  type Host,
-  type HostOptions,
-  keepersOf,
-  usageError,
-  zooKeeperEndpointOf,
-} from '../init/hosts.js'
+import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, zooKeeperEndpointOf } from '../init/hosts.js'
 import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
 import { collect, parseWhole } from '../input/arguments.js'
 import { table } from '../output/output.js'
@@ -104,7 +97,9 @@ function siteOf(root: Command): string | undefined {
   if (root.getOptionValueSource('site') !== 'cli') return undefined
   const name: string = root.getOptionValue('site')
   if (isSiteName(name)) return name
-  throw usageError(`--site: expected one name of letters, digits, "_", "." and "-" other than "all", got "${name}"`)
+  throw invalidArgument(
+    `--site: expected one name of letters, digits, "_", "." and "-" other than "all", got "${name}"`,
+  )
 }
 
 const daysOf = ({ days }: Options): number =>
@@ -196,7 +191,9 @@ async function renewHosts(context: Context, [folder, names]: [string, string[]],
   const { keepers, alias, agents, clients, team, label, allowUser, allowDir, ca = false } = options
   const hasPort = Object.keys(options).some((name) => name.startsWith('zookeeper'))
   if (keepers || alias || agents || clients || team || label || allowUser || allowDir || hasPort)
-    throw usageError('renew takes only --days and --ca; name the hosts after the folder: keeper init renew cluster n1')
+    throw invalidArgument(
+      'renew takes only --days and --ca; name the hosts after the folder: keeper init renew cluster n1',
+    )
   const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
   const hasHosts = written.hosts.some(({ address }) => address)
   return report(context, folder, written, [

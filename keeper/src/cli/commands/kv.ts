@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs'
 import { addAbortSignal } from 'node:stream'
 import { type KeyValue__Output, type RangeRequest, rangePages } from '@keeper/proto'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
 import { exact } from '../../client/exact.js'
@@ -58,8 +58,7 @@ function putCommand(): Command {
 
 async function valueToPut(given: string | undefined, file: string | undefined, signal: AbortSignal): Promise<Buffer> {
   if (given === undefined && file !== undefined) return readValue(file, signal)
-  if (given === undefined || file !== undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'give either a value or --from-file')
+  if (given === undefined || file !== undefined) throw invalidArgument('give either a value or --from-file')
   // If nothing is piped in, `-` is a literal value.
   const piped = given === '-' && !process.stdin.isTTY ? await readValue('-', signal) : undefined
   return piped?.length ? piped : Buffer.from(given)

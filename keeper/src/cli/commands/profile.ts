@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseTimeRange } from '../../base/times.js'
 import { authorOf } from '../../client/git/author.js'
@@ -93,7 +93,7 @@ export function profileCommand(): Command {
 function queryOf(target: string, { before, out, heap, goroutine, mutex }: Options): ProfileQuery {
   const { revision: beforeRevision = 0 } = parseRevision(before)
   if (before !== undefined && beforeRevision === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', `--before: expected a revision such as r43, got "${before}"`)
+    throw invalidArgument(`--before: expected a revision such as r43, got "${before}"`)
   const kind = heap ? 'HEAP' : goroutine ? 'GOROUTINE' : mutex ? 'MUTEX' : 'UNSPECIFIED'
   return { target, kind: `PROFILE_KIND_${kind}`, beforeRevision, withPprof: out !== undefined }
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
 import { readInput } from '../../base/read-input.js'
 import { fetchFiles, type LiveText } from '../../client/live-files.js'
@@ -48,7 +48,7 @@ export function pullCommand(): Command {
       withContext<Options, [string | undefined]>(async (context, [given], options) => {
         // Exactly one of a name and `--all` is required. `all` is true if it was given without a folder.
         if ((given === undefined) === (options.all === undefined))
-          throw new KeeperError('E_INVALID_ARGUMENT', 'give a config, or --all --out DIR')
+          throw invalidArgument('give a config, or --all --out DIR')
         const dir = options.all === true ? requireOut(options.out, 'DIR') : options.all
         const name = given && (await storedName(context, given, options.source))
         const files = await fetchFiles(context, name === undefined ? [] : [name], options.source)

@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { withContext } from '../context.js'
 
 interface Flags {
@@ -43,7 +43,7 @@ export function recoverQuorumCommand(): Command {
         }
         if (!yes) {
           if (output.json) output.value(remains)
-          throw new KeeperError('E_INVALID_ARGUMENT', 'nothing was done: add --yes to do it')
+          throw invalidArgument('nothing was done: add --yes to do it')
         }
         const made = await recoverQuorum(dataDir, out)
         if (output.json) output.value({ ...remains, made })

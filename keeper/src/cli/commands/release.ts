@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { authorOf } from '../../client/git/author.js'
 import { storedName } from '../../client/stored-name.js'
@@ -37,7 +37,7 @@ async function heldBy({ client, namespace }: Context, id: string): Promise<strin
   const { holds } = await client.call('cluster', 'Status', { namespace })
   const [set, other] = sets.filter((one) => (isWaveId(id) ? one.id === id : one.id.startsWith(id)))
   if (!set) return []
-  if (other) throw new KeeperError('E_INVALID_ARGUMENT', `${id} matches several change sets: give more of the id`)
+  if (other) throw invalidArgument(`${id} matches several change sets: give more of the id`)
   const later = new Set(sets.slice(0, sets.indexOf(set)).flatMap((one) => (one.action === 'undo' ? [] : namesOf(one))))
   return namesOf(set).filter((name) => holds.includes(name) && !later.has(name))
 }

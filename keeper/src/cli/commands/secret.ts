@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { authorOf } from '../../client/git/author.js'
 import { type Context, oneSiteError, withContext } from '../context.js'
 import { addSealingKey } from '../input/sealing-keys.js'
@@ -143,10 +143,7 @@ async function putInWaves(
 /** Re-encrypts ("reseals") all secrets with the newest key. */
 async function reseal({ client, output, namespace }: Context, { rollout, now, wait }: PutOptions): Promise<number> {
   if (rollout || now || wait !== undefined)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      '--rollout, --now and --wait need the name of the secret that gets a new value',
-    )
+    throw invalidArgument('--rollout, --now and --wait need the name of the secret that gets a new value')
   const done = await client.call('secrets', 'Reseal', { namespace })
   if (output.json) output.value(plain(done))
   else output.line(`${done.resealed} sealed with the newest key, ${done.already} were already`)

@@ -3,7 +3,7 @@ import { fileNameTrouble } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { parse as parseYaml } from 'yaml'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { silentLogger } from '../../base/logger.js'
 import { readInput } from '../../base/read-input.js'
@@ -265,34 +265,34 @@ function checkedAddress(text: string): string {
 function checked(options: Options): Options {
   for (const [key, expected] of fileOptions()) {
     const value = options[key as keyof Options]
-    if (value !== undefined && typeof value !== expected) throw usage(`${key}: expected a ${expected}, got ${value}`)
-    if (value === '') throw usage(`${key}: expected something, got nothing`)
+    if (value !== undefined && typeof value !== expected)
+      throw invalidArgument(`${key}: expected a ${expected}, got ${value}`)
+    if (value === '') throw invalidArgument(`${key}: expected something, got nothing`)
     const fault = /File$|Dir$/.test(key) && fileNameTrouble(key, String(value))
-    if (fault) throw usage(fault)
+    if (fault) throw invalidArgument(fault)
   }
   if (/[/\p{Cc}]/u.test(options.name))
-    throw usage(`name: expected no slash or control character, got "${options.name}"`)
+    throw invalidArgument(`name: expected no slash or control character, got "${options.name}"`)
   if (options.join !== undefined && options.initialCluster !== undefined)
-    throw usage('join: a new cluster has no member to join; give --join or --initial-cluster')
+    throw invalidArgument('join: a new cluster has no member to join; give --join or --initial-cluster')
   if (options.clientCrlFile !== undefined && !options.clientCertAuth)
-    throw usage('--client-crl-file needs --client-cert-auth')
+    throw invalidArgument('--client-crl-file needs --client-cert-auth')
   if (!logLevels.includes(options.logLevel))
-    throw usage(`logLevel: expected ${logLevels.join(', ')}, got "${options.logLevel}"`)
+    throw invalidArgument(`logLevel: expected ${logLevels.join(', ')}, got "${options.logLevel}"`)
   return options
 }
-
-const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
 /** Merges the options of the `-f` file. They override the defaults, and the command line overrides them. */
 async function withFile(given: Options, command: Command): Promise<Options> {
   if (given.file === undefined) return given
   const read = await readYaml(given.file)
   if (typeof read !== 'object' || read === null || Array.isArray(read))
-    throw new KeeperError('E_INVALID_ARGUMENT', `${given.file}: expected a map of options`)
+    throw invalidArgument(`${given.file}: expected a map of options`)
   const merged: Record<string, unknown> = { ...given }
   const known = [...fileOptions().keys()]
   for (const [key, value] of Object.entries(read)) {
-    if (!known.includes(key)) throw usage(`${given.file}: unknown option "${key}"; there are ${known.join(', ')}`)
+    if (!known.includes(key))
+      throw invalidArgument(`${given.file}: unknown option "${key}"; there are ${known.join(', ')}`)
     if (command.getOptionValueSource(key) !== 'cli') merged[key] = value
   }
   // YAML reads a size without a unit as a number, and `checked` requires a string.
@@ -309,7 +309,7 @@ async function readYaml(file: string): Promise<unknown> {
     return parseYaml(bytes.toString())
   } catch (cause) {
     const [reason] = (cause instanceof Error ? cause.message : String(cause)).split(':\n')
-    throw usage(`cannot read ${file}: ${reason}`)
+    throw invalidArgument(`cannot read ${file}: ${reason}`)
   }
 }
 
@@ -331,17 +331,15 @@ export function serveTls(options: TlsOptions) {
 
 function clientTls({ certFile: cert, keyFile: key, trustedCaFile: ca, clientCertAuth = false }: TlsOptions) {
   if (cert === undefined && key === undefined && ca === undefined && !clientCertAuth) return {}
-  if (cert === undefined || key === undefined) throw incomplete('TLS for clients needs --cert-file and --key-file')
-  if (ca === undefined && clientCertAuth) throw incomplete('--client-cert-auth needs --trusted-ca-file')
-  if (ca !== undefined && !clientCertAuth) throw incomplete('--trusted-ca-file needs --client-cert-auth')
+  if (cert === undefined || key === undefined) throw invalidArgument('TLS for clients needs --cert-file and --key-file')
+  if (ca === undefined && clientCertAuth) throw invalidArgument('--client-cert-auth needs --trusted-ca-file')
+  if (ca !== undefined && !clientCertAuth) throw invalidArgument('--trusted-ca-file needs --client-cert-auth')
   return { tls: { cert, key, ...(ca === undefined ? {} : { ca }), mutual: clientCertAuth } }
 }
 
 function peerTls({ peerCertFile: cert, peerKeyFile: key, peerTrustedCaFile: ca }: TlsOptions) {
   if (cert === undefined && key === undefined && ca === undefined) return {}
   if (cert === undefined || key === undefined || ca === undefined)
-    throw incomplete('TLS between keepers needs --peer-cert-file, --peer-key-file and --peer-trusted-ca-file')
+    throw invalidArgument('TLS between keepers needs --peer-cert-file, --peer-key-file and --peer-trusted-ca-file')
   return { peerTls: { cert, key, ca } }
 }
-
-const incomplete = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)

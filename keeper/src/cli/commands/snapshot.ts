@@ -3,7 +3,7 @@ import { open, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { SnapshotPiece__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../../base/errors.js'
 import { syncFile, syncFolder } from '../../base/platform.js'
 import { untilStopped } from '../../client/until-stopped.js'
 import type { SnapshotHeader } from '../../node/snapshots/format.js'
@@ -38,8 +38,7 @@ function saveCommand(): Command {
     .action(
       withContext<{ out?: string }, [string | undefined]>(
         async (context, [file], { out }) => {
-          if (file !== undefined && out !== undefined)
-            throw new KeeperError('E_INVALID_ARGUMENT', 'give only one file, with --out')
+          if (file !== undefined && out !== undefined) throw invalidArgument('give only one file, with --out')
           return save(context, requireOut(out ?? file, 'FILE'))
         },
         { takesAnyRelease: true },

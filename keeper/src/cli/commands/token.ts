@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { shellWord } from '../../base/safe-text.js'
 import { authorOf } from '../../client/git/author.js'
 import { newToken } from '../../features/access/init-file.js'
@@ -46,8 +46,7 @@ const timeOf = (ms: string): string => `${new Date(Number(ms)).toISOString().sli
 
 async function create({ client, output }: Context, [name]: [string], { ttl }: { ttl: string }): Promise<number> {
   const ttlMs = Math.round(parseDuration('--ttl', ttl))
-  if (ttlMs === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token must expire; expected a time such as 30d')
+  if (ttlMs === 0) throw invalidArgument('--ttl: every token must expire; expected a time such as 30d')
   const token = newToken()
   // The keeper gets only the hash. The token itself stays in this process.
   const request = { name: bare(name), hash: tokenHash(token), ttlMs, author: await authorOf() }
@@ -69,7 +68,7 @@ async function list({ client, output }: Context): Promise<number> {
 async function revokeAtSites(several: Several, [names]: [string[]]): Promise<number> {
   const { actEverywhere } = await import('../sites/acting.js')
   // Each site may lack another of them.
-  if (names.length > 1) throw new KeeperError('E_INVALID_ARGUMENT', 'at several sites, revoke one token at a time')
+  if (names.length > 1) throw invalidArgument('at several sites, revoke one token at a time')
   const [name = ''] = names
   const run = (context: Context): Promise<number> => revoke(context, [names])
   return actEverywhere(several, { command: `token revoke ${shellWord(name)}`, target: `valid token ${name}`, run })

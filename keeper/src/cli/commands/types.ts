@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { Command, Option } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readIfThere } from '../../base/read-input.js'
 import { goOf } from '../../compiler/typegen/go.js'
@@ -62,8 +62,7 @@ Missing folders of --out are created.`,
     .action(
       withContext<Options, [string]>(async ({ output, signal }, [dir], options) => {
         if (options.sdk && options.lang !== 'go')
-          throw new KeeperError(
-            'E_INVALID_ARGUMENT',
+          throw invalidArgument(
             '--sdk writes handles for the Go SDK: add --lang go, or leave it out. The types for TypeScript fit the Node SDK without it',
           )
         const { tree, compiled } = await compileDirectory(dir, undefined, { output, signal })
@@ -113,5 +112,5 @@ function packageFor({ out, package: given }: Options): string {
       .toLowerCase()
       .replace(/[^a-z0-9_]/g, '')
   if (/^[A-Za-z_]\w*$/.test(name) && !goKeywords.test(name)) return name
-  throw new KeeperError('E_INVALID_ARGUMENT', `"${name}" is not a valid Go package name: name one with --package`)
+  throw invalidArgument(`"${name}" is not a valid Go package name: name one with --package`)
 }

@@ -4,7 +4,7 @@ import { constants } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FOREGROUND_ADVICE, identify, namesOf, runsOn, Tree } from '@keeper/agent/programs'
 import { spawn } from 'cross-spawn'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { type Platform, platform } from '../../base/platform.js'
 import { SignalRelay, sharesGroup } from './signal-relay.js'
 
@@ -160,12 +160,9 @@ const unstartable = (command: string, cause: NodeJS.ErrnoException): KeeperError
 export function parseSignal(text: string, on: Platform = platform): NodeJS.Signals | undefined {
   if (text.toLowerCase() === 'none') return undefined
   if (!on.hasSignals)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      '--signal: Windows has no signals; leave it out, and let the command watch its files',
-    )
+    throw invalidArgument('--signal: Windows has no signals; leave it out, and let the command watch its files')
   const name = `SIG${text.toUpperCase().replace(/^SIG/, '')}`
   if (!Object.hasOwn(constants.signals, name))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--signal: "${text}" is no signal; HUP, USR1, USR2 or none`)
+    throw invalidArgument(`--signal: "${text}" is no signal; HUP, USR1, USR2 or none`)
   return name as NodeJS.Signals
 }

@@ -1,6 +1,6 @@
 import type { Profile } from '@keeper/sdk'
 import { download } from '../../base/download.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readPprof } from '../../base/profile/pprof.js'
 import { decodePprof } from '../../base/profile/pprof-file.js'
@@ -12,7 +12,7 @@ import { cutReason } from '../../session/wire/names.js'
 export function parsePprof(text: string): URL {
   const url = URL.canParse(text) ? new URL(text) : undefined
   if (url && /^https?:$/.test(url.protocol)) return url
-  throw new KeeperError('E_INVALID_ARGUMENT', `--pprof: expected a URL such as http://127.0.0.1:6060, got "${text}"`)
+  throw invalidArgument(`--pprof: expected a URL such as http://127.0.0.1:6060, got "${text}"`)
 }
 
 /**

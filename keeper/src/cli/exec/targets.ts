@@ -17,7 +17,7 @@ import {
 import { basename, dirname, extname, join, resolve } from 'node:path'
 import { lockFile, RENDERED_BY_OTHERS, type Rendering } from '@keeper/agent/programs'
 import type { HostLock } from '@keeper/sdk/host-lock'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { syncFile } from '../../base/platform.js'
 import { readInput } from '../../base/read-input.js'
@@ -37,7 +37,7 @@ export interface Target {
 export function parseTargets(given: readonly string[]): Target[] {
   const targets = given.map(parseTarget)
   const twice = targets.find((one, at) => targets.findIndex(({ file }) => file === one.file) !== at)
-  if (twice) throw new KeeperError('E_INVALID_ARGUMENT', `--render: ${twice.file} is given twice`)
+  if (twice) throw invalidArgument(`--render: ${twice.file} is given twice`)
   return targets
 }
 
@@ -46,7 +46,7 @@ function parseTarget(text: string): Target {
   const [what, file] = [text.slice(0, at), text.slice(at + 1)]
   const [name = '', pointer = ''] = what.split(/#(.*)/s, 2)
   if (at < 1 || name === '' || file === '' || (pointer !== '' && !pointer.startsWith('/')))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--render: expected NAME=FILE or NAME#/pointer=FILE, got "${text}"`)
+    throw invalidArgument(`--render: expected NAME=FILE or NAME#/pointer=FILE, got "${text}"`)
   return { name, pointer, file: resolve(file) }
 }
 

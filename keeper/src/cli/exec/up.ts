@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ProbeTarget, probe, programLimits } from '@keeper/agent/programs'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 
 /** Parses `--up` or `--metrics`: `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
 export function parseUp(name: string, env: NodeJS.ProcessEnv = process.env, option = '--up'): ProbeTarget {
@@ -9,8 +9,7 @@ export function parseUp(name: string, env: NodeJS.ProcessEnv = process.env, opti
     /^(http:\/\/)?(?:(127(?:\.\d{1,3}){3}|localhost|\[::1\]):)?(\d{1,5})(\/[!-~]*)?$/.exec(name) ?? []
   const port = Number(digits)
   if (!(port >= 1 && port <= 65_535))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       `${option}: expected a port on loopback, as 8080, 8080/healthz or http://127.0.0.1:8080/healthz, got "${name}"`,
     )
   const listed = new RegExp(`=\\s*\\[?([^,=\\]\\s]+)\\]?:${port}\\s*(?:,|$)`).exec(env.KEEPER_ADDRESSES ?? '')

@@ -4,7 +4,7 @@ import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { plainJson } from '@keeper/proto/wire'
 import { applyEdits, modify, type ParseError, parse } from 'jsonc-parser'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { withSlashes } from '../../base/platform.js'
 import { readIfThere } from '../../base/read-input.js'
@@ -35,8 +35,7 @@ export async function exportSchemas(tree: SourceTree, dir: string, workspace?: s
   const home = resolve(workspace ?? nearestWorkspace(resolve(dir)))
   // `home` is the workspace. `inside` is the config directory and `base` the schemas' folder, both relative to it.
   const inside = withSlashes(relative(home, resolve(dir)))
-  if (inside.startsWith('..'))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--workspace ${home} is not a folder above ${dir}`)
+  if (inside.startsWith('..')) throw invalidArgument(`--workspace ${home} is not a folder above ${dir}`)
   const base = ['.vscode/keeper', inside].filter(Boolean).join('/')
   const files = new Map<string, string>()
   const associations: Association[] = []

@@ -1,6 +1,6 @@
 /** The layout of the archive that Apollo's portal exports. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { sourceText } from '../../compiler/text/text.js'
 import { openArchive } from './archive.js'
 import type { Skipped } from './item.js'
@@ -41,11 +41,7 @@ export const defaultCluster = 'default'
 export async function readApolloExport(from: string, env: string | undefined): Promise<ApolloExport> {
   const files = await openArchive(from)
   const all = files.flatMap((file) => namespaceOf(file, files.length === 1) ?? [])
-  if (all.length === 0)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${from}: no file is named app+cluster+namespace, as Apollo exports them`,
-    )
+  if (all.length === 0) throw invalidArgument(`${from}: no file is named app+cluster+namespace, as Apollo exports them`)
   const chosen = chooseEnv(all, env)
   const known = new Set(all.map(({ file }) => file))
   const definitions: Definition[] = []
@@ -78,7 +74,7 @@ function chooseEnv(all: readonly NamespaceFile[], wanted: string | undefined): s
       : // '' is the environment of files that lie in no folder, and matches any `--env`.
         envs.find((env) => env === '' || env.toLowerCase() === wanted?.toLowerCase())
   if (chosen !== undefined) return chosen
-  throw new KeeperError('E_INVALID_ARGUMENT', `--env: choose one of ${envs.join(', ')}; a directory is one environment`)
+  throw invalidArgument(`--env: choose one of ${envs.join(', ')}; a directory is one environment`)
 }
 
 /** Parses a file's path as a namespace, if it is one. A namespace that was exported alone may lack app and cluster. */

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
 import { type HttpAnswer, HttpServers, jsonOf, type Login } from './http.js'
@@ -94,8 +94,7 @@ const valueQuery = ''
 
 function pairOf(key: string, answer: HttpAnswer): Pair {
   const [pair] = [jsonOf(answer)].flat() as ({ Value?: string | null; Flags?: number; Session?: string } | null)[]
-  if (pair?.Value === undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', `the answer for ${key} is not Consul’s: check the address`)
+  if (pair?.Value === undefined) throw invalidArgument(`the answer for ${key} is not Consul’s: check the address`)
   return { key, value: pair.Value, flags: pair.Flags, session: pair.Session }
 }
 

@@ -1,5 +1,5 @@
 import { parseHostPort } from '../../base/address.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 
 /** The servers and the path to import from. */
 export interface SourceAddress {
@@ -19,13 +19,12 @@ export function parseSourceAddress(text: string, defaultPort: number): SourceAdd
   const bare = text.replace(/(^|,)[a-z]+:\/\//g, '$1')
   const at = bare.indexOf('/')
   const [hosts, path] = at < 0 ? [bare, ''] : [bare.slice(0, at), bare.slice(at + 1)]
-  if (hosts.includes('@'))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'an address takes no login: give --user and --password')
+  if (hosts.includes('@')) throw invalidArgument('an address takes no login: give --user and --password')
   const all = hosts.split(',').map((host) => (/:\d+$/.test(host) ? host : `${host}:${defaultPort}`))
   for (const host of all) parseHostPort(host)
   const segments = path.split('/').filter((segment) => segment !== '')
   if (segments.includes('..') || segments.includes('.'))
-    throw new KeeperError('E_INVALID_ARGUMENT', `expected HOST:PORT/path without dots, got "${text}"`)
+    throw invalidArgument(`expected HOST:PORT/path without dots, got "${text}"`)
   const scheme = text.startsWith('https://') ? 'https' : 'http'
   return { text: bare, scheme, hosts: all, path: segments, isContent: path === '' || path.endsWith('/') }
 }

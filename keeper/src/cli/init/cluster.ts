@@ -3,12 +3,13 @@
 import { randomBytes } from 'node:crypto'
 import { resolve } from 'node:path'
 import { parse as parseYaml } from 'yaml'
+import { invalidArgument } from '../../base/errors.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
 import { Authority, type Pair, type Subject } from './authority.js'
 import { backupAccessLine, backupFiles, backupName } from './backup.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
-import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, usageError, withHosts } from './hosts.js'
+import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, withHosts } from './hosts.js'
 import { installScript } from './install-script.js'
 import { accessHead, accessLine, agentUnit, environment, keeperOptions, keeperUnit } from './texts.js'
 import { withZooKeeper } from './zookeeper.js'
@@ -50,12 +51,12 @@ const admin: Host = { name: ADMIN }
 /** Writes the folders of a new cluster. Rejects with E_INVALID_ARGUMENT without changing any file. */
 export async function createCluster(folder: string, options: HostOptions, days: number): Promise<Written> {
   if (exists(folder, INVENTORY))
-    throw usageError(
+    throw invalidArgument(
       `${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`,
     )
   const hosts = await withZooKeeper(withHosts([], options), options)
   if (keepersOf(hosts).length === 0)
-    throw usageError('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
+    throw invalidArgument('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
   const id = randomBytes(4).toString('hex')
   const clients = await Authority.create(`Keeper clients CA ${id}`)
   const peers = await Authority.create(`Keeper peers CA ${id}`)
@@ -81,7 +82,8 @@ export async function createCluster(folder: string, options: HostOptions, days: 
 export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
   const known = await openCluster(folder, days)
   const site = known.site ?? options.site
-  if (site !== (options.site ?? site)) throw usageError(`--site: ${folder} is the site ${site}: leave the option out`)
+  if (site !== (options.site ?? site))
+    throw invalidArgument(`--site: ${folder} is the site ${site}: leave the option out`)
   const named = withHosts(known.hosts, { ...options, site })
   const cluster: Cluster = { ...known, site, hosts: await withZooKeeper(named, options) }
   // Both functions keep the order, and the same object for each host that they leave unchanged.
@@ -89,7 +91,7 @@ export async function addHosts(folder: string, options: HostOptions, days: numbe
   const added = cluster.hosts.flatMap((host, at) => (isChanged(at) ? addedParts(host, known.hosts[at]) : []))
   const lackingPort = cluster.hosts.filter((host, at) => host !== named[at] && known.hosts[at]?.keeper)
   if (added.length + lackingPort.length === 0)
-    throw usageError('name what to add: --keepers, --agents, --clients or --zookeeper')
+    throw invalidArgument('name what to add: --keepers, --agents, --clients or --zookeeper')
   const files = {
     ...(await certificates(cluster, added)),
     ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
@@ -117,7 +119,7 @@ export async function renewHosts(
   days: number,
   ca: boolean,
 ): Promise<Written> {
-  if (ca && names.length > 0) throw usageError('--ca changes the files of every host: leave out the names')
+  if (ca && names.length > 0) throw invalidArgument('--ca changes the files of every host: leave out the names')
   const known = await openCluster(folder, days)
   const cluster = ca
     ? { ...known, clients: await known.clients.extended(), peers: await known.peers.extended() }
@@ -125,7 +127,7 @@ export async function renewHosts(
   const all = [admin, ...cluster.hosts]
   const unknown = names.find((name) => !all.some((host) => host.name === name))
   if (unknown !== undefined)
-    throw usageError(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
+    throw invalidArgument(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
   const hosts = all.filter(({ name }) => names.length === 0 || names.includes(name))
   const peersCa = ca && { [`${ADMIN}/peers-ca.pem`]: cluster.peers.pair.cert }
   const { accessFile, ...access } = withLines(
@@ -140,13 +142,13 @@ export async function renewHosts(
 
 async function openCluster(folder: string, days: number): Promise<Cluster> {
   if (!exists(folder, INVENTORY))
-    throw usageError(`${folder} has no ${INVENTORY}: name the folder that \`keeper init\` wrote`)
+    throw invalidArgument(`${folder} has no ${INVENTORY}: name the folder that \`keeper init\` wrote`)
   const opened = async <T>(path: string, open: (text: string) => T | Promise<T>): Promise<T> => {
     const text = readFile(folder, path)
     try {
       return await open(text)
     } catch (cause) {
-      throw usageError(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
+      throw invalidArgument(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
     }
   }
   const authority = (name: string): Promise<Authority> => {
@@ -226,7 +228,7 @@ async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<F
   const { clients, peers, days } = cluster
   const daysLeft = Math.floor((Math.min(clients.endsMs, peers.endsMs) - Date.now()) / 86_400_000)
   if (days > daysLeft)
-    throw usageError(
+    throw invalidArgument(
       `the CAs end in ${daysLeft} days: give fewer --days, or extend them with \`keeper init renew --ca\``,
     )
   const files: Files = {}

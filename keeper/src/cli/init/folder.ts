@@ -4,8 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { readCredentialFile } from '@keeper/proto/wire'
-import { KeeperError } from '../../base/errors.js'
-import { usageError } from './hosts.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 
 /** File contents by path, relative to the folder. */
 export type Files = Record<string, string>
@@ -25,7 +24,8 @@ export const readFile = (folder: string, path: string): string =>
  */
 export function writeFiles(folder: string, created: Files, replaced: Files = {}): void {
   const existing = Object.keys(created).find((path) => exists(folder, path))
-  if (existing !== undefined) throw usageError(`${join(folder, existing)} exists, so nothing was written: move it away`)
+  if (existing !== undefined)
+    throw invalidArgument(`${join(folder, existing)} exists, so nothing was written: move it away`)
   const files = Object.entries({ ...created, ...replaced }).map(([path, text]) => [join(folder, path), text] as const)
   const ending = `.${randomBytes(4).toString('hex')}`
   const drafts: string[] = []

@@ -2,7 +2,7 @@
 
 import { isIP } from 'node:net'
 import { hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseLabelOption } from '../input/arguments.js'
 import type { PortFlags } from '../input/zookeeper-options.js'
@@ -57,8 +57,6 @@ const CLIENT_PORT = 7400
 export const portOffsets = { client: 0, peer: 1, http: 80 } as const
 type Port = keyof typeof portOffsets
 
-export const usageError = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
-
 /** `host:port` of a keeper. `at` replaces its address. */
 export const endpointOf = ({ address = '', keeper }: Host, port: Port, at: string = address): string =>
   hostPortOf(at, (keeper?.port ?? CLIENT_PORT) + portOffsets[port])
@@ -89,20 +87,20 @@ export function withHosts(known: readonly Host[], options: HostOptions): Host[] 
     // The name for a host that was given none: its address, and its port if it has one.
     const made = [address.replaceAll(':', '_'), ...(port === undefined ? [] : [port])].join('-')
     if (!before) return void hosts.push({ name: name ?? made, address, ...settings })
-    if (before[kind]) throw usageError(`--${kind}s: ${before.name} has its ${kind} already`)
+    if (before[kind]) throw invalidArgument(`--${kind}s: ${before.name} has its ${kind} already`)
     if (before.address !== address)
-      throw usageError(`--${kind}s: ${before.name} is not at ${address}: choose another name`)
+      throw invalidArgument(`--${kind}s: ${before.name} is not at ${address}: choose another name`)
     hosts[hosts.indexOf(before)] = { ...before, ...settings }
   }
   const aliases = listOf(options.alias)
   const odd = aliases.find((alias) => !isAddress(alias.replace(/^\*\.(?=[a-z])/i, '')))
-  if (odd !== undefined) throw usageError(`--alias: expected a DNS name or an IP address, got "${odd}"`)
-  if (options.alias && !options.keepers) throw usageError('--alias describes the hosts of --keepers: name some')
+  if (odd !== undefined) throw invalidArgument(`--alias: expected a DNS name or an IP address, got "${odd}"`)
+  if (options.alias && !options.keepers) throw invalidArgument('--alias describes the hosts of --keepers: name some')
   for (const entry of listOf(options.keepers).map((text) => entryOf('--keepers', text)))
     add('keeper', entry, { keeper: { port: entry.port ?? CLIENT_PORT, joins: known.length > 0, aliases } })
   const agent = agentSettings(options)
   for (const entry of listOf(options.agents).map((text) => entryOf('--agents', text))) {
-    if (entry.port !== undefined) throw usageError(`--agents: an agent has no port: leave out :${entry.port}`)
+    if (entry.port !== undefined) throw invalidArgument(`--agents: an agent has no port: leave out :${entry.port}`)
     add('agent', entry, { agent })
   }
   hosts.push(...listOf(options.clients).map((name) => ({ name })))
@@ -116,13 +114,13 @@ export function checkHosts(hosts: readonly Host[]): void {
   // Some file systems ignore the case of a folder's name.
   const taken = new Set([ADMIN])
   const take = (what: string, message: string): void => {
-    if (taken.has(what.toLowerCase())) throw usageError(message)
+    if (taken.has(what.toLowerCase())) throw invalidArgument(message)
     taken.add(what.toLowerCase())
   }
   for (const host of hosts) {
     const { name } = host
     if (!/^\w[\w.-]*$/.test(name) || name.length > limits.initNameCharsMax)
-      throw usageError(
+      throw invalidArgument(
         `"${name}" is not a valid name: expected up to ${limits.initNameCharsMax} letters, digits, ".", "_" or "-". NAME=ADDRESS gives a host one`,
       )
     take(name, `the name ${name} is taken: choose another`)
@@ -158,27 +156,27 @@ function entryOf(option: string, text: string): Entry {
   const hasPort = isIP(bare) === 0 && /^(?:\[[\da-f:.]+\]|[\w.-]+):\d{1,5}$/i.test(place)
   const { host, port } = hasPort ? parseHostPort(place) : { host: bare, port: undefined }
   if (!isAddress(host))
-    throw usageError(`${option}: expected [NAME=]ADDRESS with the IP address or DNS name of a host, got "${text}"`)
+    throw invalidArgument(`${option}: expected [NAME=]ADDRESS with the IP address or DNS name of a host, got "${text}"`)
   if (port !== undefined && (port < 1 || port + portOffsets.http > 65_535))
-    throw usageError(`${option}: expected a port from 1 to ${65_535 - portOffsets.http}, got "${text}"`)
+    throw invalidArgument(`${option}: expected a port from 1 to ${65_535 - portOffsets.http}, got "${text}"`)
   return { name: at < 0 ? undefined : text.slice(0, at), address: host.toLowerCase(), port }
 }
 
 function agentSettings({ site, agents, team, label, allowUser, allowDir }: HostOptions): AgentSettings {
   if (!agents && (team || label || allowUser || allowDir))
-    throw usageError(
+    throw invalidArgument(
       '--team, --label, --allow-user and --allow-dir describe the hosts of --agents: name some. --site labels keepers too',
     )
   const checked = (option: string, values: readonly string[], form: RegExp, expected: string): readonly string[] => {
     const bad = values.find((value) => !form.test(value))
-    if (bad !== undefined) throw usageError(`${option}: expected ${expected}, got ${JSON.stringify(bad)}`)
+    if (bad !== undefined) throw invalidArgument(`${option}: expected ${expected}, got ${JSON.stringify(bad)}`)
     return values
   }
   if (allowUser?.includes('keeper'))
-    throw usageError('--allow-user: the user keeper can read a keeper’s keys: name another')
+    throw invalidArgument('--allow-user: the user keeper can read a keeper’s keys: name another')
   const own = label ? parseLabelOption('--label', label.join(',')) : {}
   if (site !== undefined && (own.site ?? site) !== site)
-    throw usageError(`--label: the site is ${site}: leave out site=${own.site}`)
+    throw invalidArgument(`--label: the site is ${site}: leave out site=${own.site}`)
   const labels = Object.entries({ ...own, ...(site !== undefined && { site }) }).map((one) => one.join('='))
   const teams = checked('--team', listOf(team), /^\w[\w.-]*(?:\/[\w.-]*)?$/, 'a cluster such as push/, or a role')
   return {

@@ -1,7 +1,8 @@
 /** The keepers' ports for ZooKeeper's clients, as `keeper init --zookeeper` sets them up. */
 
+import { invalidArgument } from '../../base/errors.js'
 import { zooKeeperOptions } from '../input/zookeeper-options.js'
-import { type Host, type HostOptions, portOffsets, usageError, type ZooKeeperSettings } from './hosts.js'
+import { type Host, type HostOptions, portOffsets, type ZooKeeperSettings } from './hosts.js'
 
 const USUAL_PORT = 2181
 const LAST_PORT = 65_535
@@ -15,12 +16,12 @@ async function askedFor(options: HostOptions): Promise<ZooKeeperSettings | undef
     ...(zookeeperMaxRequest !== undefined && { zookeeperMaxRequest }),
   }
   if (zookeeper === undefined) {
-    if (Object.keys(flags).length > 0) throw usageError('the options --zookeeper-… need --zookeeper')
+    if (Object.keys(flags).length > 0) throw invalidArgument('the options --zookeeper-… need --zookeeper')
     return undefined
   }
   const port = zookeeper === true ? USUAL_PORT : Number(zookeeper)
   if (!Number.isInteger(port) || port < 1 || port > LAST_PORT)
-    throw usageError(`--zookeeper: expected a port such as ${USUAL_PORT}, got "${zookeeper}"`)
+    throw invalidArgument(`--zookeeper: expected a port such as ${USUAL_PORT}, got "${zookeeper}"`)
   await zooKeeperOptions({ listenZookeeper: `localhost:${port}`, ...flags })
   return { port, ...flags }
 }
@@ -33,7 +34,7 @@ export async function withZooKeeper(hosts: readonly Host[], options: HostOptions
   const asked = await askedFor(options)
   const known = hosts.find(({ keeper }) => keeper?.zookeeper)?.keeper?.zookeeper
   if (asked && known)
-    throw usageError('--zookeeper: the keepers have the port, and a new one gets it too: leave the option out')
+    throw invalidArgument('--zookeeper: the keepers have the port, and a new one gets it too: leave the option out')
   const settings = asked ?? known
   if (!settings) return hosts
   const taken = new Set(hosts.flatMap((host) => portsOf(host).map((port) => `${host.address} ${port}`)))
@@ -41,7 +42,7 @@ export async function withZooKeeper(hosts: readonly Host[], options: HostOptions
     if (!host.keeper || host.keeper.zookeeper) return host
     let { port } = settings
     while (taken.has(`${host.address} ${port}`)) port++
-    if (port > LAST_PORT) throw usageError(`--zookeeper: ${host.name} has no free port from ${settings.port} on`)
+    if (port > LAST_PORT) throw invalidArgument(`--zookeeper: ${host.name} has no free port from ${settings.port} on`)
     taken.add(`${host.address} ${port}`)
     return { ...host, keeper: { ...host.keeper, zookeeper: { ...settings, port } } }
   })

@@ -1,6 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
 import { durationOf } from '../../base/duration-text.js'
-import { invalidArgument, KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { parseLabels } from '../../model/selector.js'
 
 /** The grammar of `<target>`, which `parseSelector` reads. */
@@ -23,7 +23,7 @@ export function parseCluster(text: string): { name: string; peer: string }[] {
   const members = text.split(',').map(parseMember)
   for (const field of ['name', 'peer'] as const) {
     const twice = members.find((one, at) => members.findIndex((other) => other[field] === one[field]) !== at)
-    if (twice) throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster has ${twice[field]} twice`)
+    if (twice) throw invalidArgument(`--initial-cluster has ${twice[field]} twice`)
   }
   return members
 }
@@ -42,8 +42,7 @@ export function parseWhole(option: string, text: string, min = 0, max = Number.P
 /** `30s`, `500ms`, `2m` → milliseconds. Throws E_INVALID_ARGUMENT. */
 export function parseDuration(option: string, text: string): number {
   const ms = durationOf(text)
-  if (Number.isNaN(ms))
-    throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a duration such as 30s or 500ms, got "${text}"`)
+  if (Number.isNaN(ms)) throw invalidArgument(`${option}: expected a duration such as 30s or 500ms, got "${text}"`)
   return ms
 }
 
@@ -52,15 +51,14 @@ export function parseShare(option: string, text: string): number {
   const match = /^(\d+(?:\.\d+)?)(%?)$/.exec(text)
   const share = match ? Number(match[1]) / (match[2] ? 100 : 1) : Number.NaN
   if (!(share > 0 && share <= 1))
-    throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a share such as 100% or 0.5, got "${text}"`)
+    throw invalidArgument(`${option}: expected a share such as 100% or 0.5, got "${text}"`)
   return share
 }
 
 /** Parses `--as`: an instance (`room-7`) or labels (`cluster=push,role=room,zone=bj`). */
 export function parseAs(text: string | undefined): { asInstance?: string; asLabels?: Record<string, string> } {
   if (text === undefined) return {}
-  if (text === '')
-    throw new KeeperError('E_INVALID_ARGUMENT', '--as: expected an instance or label=value,…, got nothing')
+  if (text === '') throw invalidArgument('--as: expected an instance or label=value,…, got nothing')
   return text.includes('=') ? { asLabels: parseLabels('--as', text) } : { asInstance: text }
 }
 
@@ -70,12 +68,12 @@ export function parseAs(text: string | undefined): { asInstance?: string; asLabe
 export function parseLabelOption(option: string, text: string): Record<string, string> {
   const labels = parseLabels(option, text)
   if (!Object.values(labels).includes('')) return labels
-  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected label=value,…, got "${text}"`)
+  throw invalidArgument(`${option}: expected label=value,…, got "${text}"`)
 }
 
 /** Requires `--out` where commander cannot, because an argument may replace it. Throws E_INVALID_ARGUMENT. */
 export function requireOut(out: string | undefined, kind: 'FILE' | 'DIR'): string {
-  if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', `give --out ${kind}`)
+  if (out === undefined) throw invalidArgument(`give --out ${kind}`)
   return out
 }
 
@@ -83,6 +81,6 @@ export function requireOut(out: string | undefined, kind: 'FILE' | 'DIR'): strin
 export function parseRevision(text: string | undefined): { revision?: number; stepsBack?: number } {
   if (text === undefined) return {}
   const match = /^(~?)(?:r)?(\d{1,15})$/.exec(text)
-  if (!match) throw new KeeperError('E_INVALID_ARGUMENT', `expected a revision such as 7, r7 or ~1, got "${text}"`)
+  if (!match) throw invalidArgument(`expected a revision such as 7, r7 or ~1, got "${text}"`)
   return match[1] ? { stepsBack: Number(match[2]) } : { revision: Number(match[2]) }
 }

@@ -1,4 +1,4 @@
-import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument, isErrorCode, KeeperError } from '../../base/errors.js'
 import { parseAs } from './arguments.js'
 
 /** The identity from `--as`. The SDK takes the missing fields from KEEPER_* variables. */
@@ -13,7 +13,7 @@ export interface ProcessIdentity {
 export function processIdentity(as: string | undefined): ProcessIdentity {
   const { asInstance, asLabels = {} } = parseAs(as)
   if (asInstance !== undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', `--as: expected cluster=…,role=…[,instance=…][,label=…], got "${as}"`)
+    throw invalidArgument(`--as: expected cluster=…,role=…[,instance=…][,label=…], got "${as}"`)
   const { cluster, role, instance, ...labels } = asLabels
   return {
     ...(cluster === undefined ? {} : { cluster }),

@@ -1,5 +1,5 @@
 import { durationOf, spokenDuration } from '../../base/duration-text.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
 /** Parses `--backup-max-age` to milliseconds; `off` is 0. Throws E_INVALID_ARGUMENT. */
@@ -9,8 +9,7 @@ export function parseBackupMaxAge(text: string | undefined): number | undefined 
   const ms = Math.round(durationOf(text))
   if (ms >= limits.backupMaxAgeMsMin && Number.isSafeInteger(ms)) return ms
   const least = spokenDuration(limits.backupMaxAgeMsMin)
-  throw new KeeperError(
-    'E_INVALID_ARGUMENT',
+  throw invalidArgument(
     `--backup-max-age: expected off, or a duration of at least ${least} such as 3h or 8d, got "${text}"`,
   )
 }

@@ -1,5 +1,5 @@
 import { Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseDuration } from './arguments.js'
 
@@ -13,9 +13,9 @@ export const configPollOption = (): Option =>
 /** The option's value in milliseconds; undefined without the option. Throws E_INVALID_ARGUMENT. */
 export function parseConfigPoll(text: string | undefined, directory: string | undefined): number | undefined {
   if (text === undefined) return undefined
-  if (directory === undefined) throw new KeeperError('E_INVALID_ARGUMENT', '--config-poll needs --config-dir')
+  if (directory === undefined) throw invalidArgument('--config-poll needs --config-dir')
   const pollMs = parseDuration('--config-poll', text)
   const { configPollMsMin: min, configPollMsMax: max } = limits
   if (pollMs >= min && pollMs <= max) return pollMs
-  throw new KeeperError('E_INVALID_ARGUMENT', `--config-poll: expected ${min}ms to ${max / 60_000}m, got "${text}"`)
+  throw invalidArgument(`--config-poll: expected ${min}ms to ${max / 60_000}m, got "${text}"`)
 }

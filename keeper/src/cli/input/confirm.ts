@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { safeLine } from '../../base/safe-text.js'
 
 /**
@@ -8,8 +8,7 @@ import { safeLine } from '../../base/safe-text.js'
  */
 export async function confirmed(question: string, yes: boolean | undefined): Promise<boolean> {
   if (yes) return true
-  if (!process.stdin.isTTY)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${question} There is no terminal to ask at: add --yes.`)
+  if (!process.stdin.isTTY) throw invalidArgument(`${question} There is no terminal to ask at: add --yes.`)
   using terminal = createInterface({ input: process.stdin, output: process.stderr })
   const ended = new Promise<string>((resolve) => terminal.once('close', () => resolve('')))
   terminal.on('SIGINT', () => terminal.close())

@@ -1,7 +1,7 @@
 /** Reads the users of ZooKeeper's JAAS file. No message quotes the file, because any part may be a password. */
 
 import { readCredentialFile } from '@keeper/proto/wire'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { decodeSource, withLineFeeds } from '../../compiler/text/text.js'
 
 interface Token {
@@ -76,6 +76,6 @@ export async function readJaasUsers(file: string): Promise<Map<string, string>> 
     if ('issue' in decoded) throw new Error(decoded.issue.message)
     return parseJaasUsers(decoded.text)
   } catch (thrown) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `--zookeeper-jaas-file ${file}: ${(thrown as Error).message}`)
+    throw invalidArgument(`--zookeeper-jaas-file ${file}: ${(thrown as Error).message}`)
   }
 }

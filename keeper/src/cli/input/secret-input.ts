@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
 import { Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
 
@@ -28,10 +28,7 @@ const CR = 13
 
 async function promptHidden(prompt: string): Promise<string> {
   if (!process.stdin.isTTY)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      'no terminal to ask at: give --from-file FILE, or --from-file - and pipe it',
-    )
+    throw invalidArgument('no terminal to ask at: give --from-file FILE, or --from-file - and pipe it')
   process.stderr.write(prompt)
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() })
   using lines = createInterface({ input: process.stdin, output: silent, terminal: true })

@@ -1,7 +1,7 @@
 /** The options of `--wait`. */
 
 import { type Command, Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import type { Wait } from '../../client/following.js'
 import type { Output } from '../output/output.js'
 import { parseDuration, parseLabelOption } from './arguments.js'
@@ -80,8 +80,7 @@ export function parseGoal(text: string): { share: number; count: number } {
     if (number > 0 && number <= 100) return { share: number / 100, count: 0 }
   } else if (Number.isInteger(number) && number >= 1 && number < 2 ** 31) return { share: 0, count: number }
   else if (number > 0 && number < 1) return { share: number, count: 0 }
-  throw new KeeperError(
-    'E_INVALID_ARGUMENT',
+  throw invalidArgument(
     `--wait: expected a share such as 100% or 0.5, or a number of processes such as 20, got "${text}"`,
   )
 }

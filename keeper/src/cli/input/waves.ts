@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { collect } from './arguments.js'
 
 export interface WaveOptions {
@@ -27,5 +27,5 @@ export const waveOptions = (command: Command): Command =>
 /** For a command at one site. Throws E_INVALID_ARGUMENT. */
 export function refuseWaveOptions(options: WaveOptions): void {
   const given = (['skip', 'keep', 'watch'] as const).find((name) => options[name] !== undefined)
-  if (given) throw new KeeperError('E_INVALID_ARGUMENT', `--${given} is for several sites: add --site all`)
+  if (given) throw invalidArgument(`--${given} is for several sites: add --site all`)
 }

@@ -1,7 +1,7 @@
 /** Reads `--site`, and hands a site on to advised commands and to programs. */
 
 import type { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { type Connection, type ConnectionOptions, connectionVariables } from '../../client/connection.js'
 import { type Choice, chooseSites, findSitesFile, noFileError } from '../../client/sites/choice.js'
 import type { Site } from '../../client/sites/file.js'
@@ -27,11 +27,7 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
   if (path === undefined && text === undefined) return undefined
   if (path === undefined) throw noFileError()
   const other = root.options.find((one) => one.attributeName() in connectionVariables && isTyped(one.attributeName()))
-  if (other)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${other.long} does not go with a site: ${path} says how to reach each site`,
-    )
+  if (other) throw invalidArgument(`${other.long} does not go with a site: ${path} says how to reach each site`)
   const choice = await chooseSites(path, text, env, eventPrinter(createOutput(false, stdout, stderr)))
   return prefersSites ? { ...choice, only: undefined } : choice
 }

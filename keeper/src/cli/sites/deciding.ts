@@ -1,7 +1,7 @@
 /** `keeper approve` and `keeper reject` with several sites. One decision counts for all waves of a change. */
 
 import type { PendingSet__Output, VerdictRequest } from '@keeper/proto'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { isWaveId } from '../../model/waves.js'
 import type { Several, SiteContext } from './several.js'
 
@@ -19,8 +19,7 @@ export async function decideEverywhere(several: Several, given: string, { decide
   )
   const found = searches.flatMap((one) => (one.status === 'fulfilled' && one.value) || [])
   const [first] = found
-  if (found.some(({ id }) => id !== first?.id))
-    throw new KeeperError('E_INVALID_ARGUMENT', `several parked change sets begin with ${given}`)
+  if (found.some(({ id }) => id !== first?.id)) throw invalidArgument(`several parked change sets begin with ${given}`)
   if (!first && searches.every(({ status }) => status === 'fulfilled'))
     throw new KeeperError(
       'E_NOT_FOUND',

@@ -1,6 +1,6 @@
 /** `keeper undo` with several sites: it takes one change back, at every site that has it, at once. */
 
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { Site } from '../../client/sites/file.js'
@@ -28,8 +28,7 @@ type Found = FoundAtSite<SiteContext>
 
 export async function undoEverywhere(several: Several, what: string, options: UndoOptions): Promise<number> {
   if (isRevision(what))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       `${what} is another change at each site: give a name, or the id from \`keeper history --changesets --site all\``,
     )
   const wait = parseWait(options, several.output)

@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { syncFolder } from '../../base/platform.js'
 import { expectFile } from '../../features/members/snapshots/restore.js'
@@ -45,7 +45,7 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
   const partial = await mkdir(out, { recursive: true })
     .then(() => mkdtemp(`${folder}.`))
     .catch((cause: NodeJS.ErrnoException) => {
-      throw new KeeperError('E_INVALID_ARGUMENT', `--out: cannot write to ${out}: ${cause.code}`)
+      throw invalidArgument(`--out: cannot write to ${out}: ${cause.code}`)
     })
   try {
     if (options.close) await closeAndWait(context, options)

@@ -1,7 +1,7 @@
 /** What an import knows before it reads the tree: its subtree, the earlier moves, and the limits of both sides. */
 
 import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { Op } from '../../features/zookeeper/wire.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { isWithin } from '../../store/tree/tree.js'
@@ -122,5 +122,5 @@ async function movedFromElsewhere({ client }: Context, source: Source, paths: re
 function excludedPath(given: string, root: string): string {
   const path = given.replace(/(?<=.)\/$/, '')
   if (isValidPath(path) && path !== root && isWithin(path, root)) return path
-  throw new KeeperError('E_INVALID_ARGUMENT', `--exclude: expected a full path below ${root}, got ${given}`)
+  throw invalidArgument(`--exclude: expected a full path below ${root}, got ${given}`)
 }

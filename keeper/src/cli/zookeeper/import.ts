@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { TreeMove__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { isInSubtree } from '../../store/tree/tree.js'
@@ -37,8 +37,7 @@ export async function importTree(context: Context, from: string, options: TreeIm
   const place = parseSourceAddress(from, 2181)
   const prefix = new Prefix(options.prefix)
   const root = prefix.onKeeper(`/${place.path.join('/')}`)
-  if (prefix.isReserved(root))
-    throw new KeeperError('E_INVALID_ARGUMENT', '/zookeeper belongs to the server and cannot move')
+  if (prefix.isReserved(root)) throw invalidArgument('/zookeeper belongs to the server and cannot move')
   if (options.abort) return abortMove(context, root, place.hosts.join(','))
   const reader = new ZooKeeperReader(place.hosts, options.auth)
   try {

@@ -1,6 +1,6 @@
 /** A prefix is the node on Keeper that stands for the root of one ensemble. Its clients name it as their chroot. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { isWithin } from '../../store/tree/tree.js'
 
@@ -12,7 +12,7 @@ export class Prefix {
   constructor(given = '/') {
     this.path = given.replace(/(?<=.)\/$/, '')
     if (!isValidPath(this.path) || isWithin(this.path, '/zookeeper'))
-      throw new KeeperError('E_INVALID_ARGUMENT', `--prefix: expected a path such as /chat, got ${given}`)
+      throw invalidArgument(`--prefix: expected a path such as /chat, got ${given}`)
   }
 
   get isSet(): boolean {

@@ -1,6 +1,6 @@
 /** Reads a subtree of the ensemble that an import copies, and finds out whether it is still in use. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
 import { type JuteReader, Op, type Stat } from '../../features/zookeeper/wire.js'
@@ -152,7 +152,7 @@ export class Source {
 
   /** Reads a node into `copy` and returns its stat. Returns undefined if it is ephemeral, hidden or just deleted. */
   async #addNode(copy: Copy, path: string): Promise<Stat | undefined> {
-    if (!isValidPath(path)) throw new KeeperError('E_INVALID_ARGUMENT', `${path.slice(0, 200)} is not a valid path`)
+    if (!isValidPath(path)) throw invalidArgument(`${path.slice(0, 200)} is not a valid path`)
     // The stat is read before the ACL and the children, so it also shows a change between these requests.
     const [value, rules] = await Promise.all([this.#ask(Op.getData, path), this.#ask(Op.getAcl, path)])
     // Undefined means that the node was deleted. Null means NoAuth, and is handled below.

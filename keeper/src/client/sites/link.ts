@@ -2,7 +2,7 @@
 
 import { readToken, secureContext } from '@keeper/proto/wire'
 import { spokenDuration } from '../../base/duration-text.js'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { tokenHash } from '../../model/records/access.js'
 import type { KeeperClient, Questions } from '../client.js'
@@ -23,7 +23,7 @@ export function siteConnection(site: Site, choice: Choice, claims: Claims = new 
   const { file, env, memory } = choice
   const { name, options, tokenEnv } = site
   const unusable = (why: string): KeeperError =>
-    new KeeperError('E_INVALID_ARGUMENT', `the token of ${name} is in ${tokenEnv ?? options.tokenFile}: ${why}`)
+    invalidArgument(`the token of ${name} is in ${tokenEnv ?? options.tokenFile}: ${why}`)
   if (tokenEnv !== undefined && !env[tokenEnv]) throw unusable('that variable is empty or not set')
   const connection = connectionOf(options, tokenEnv && env[tokenEnv])
   let token: string | undefined
@@ -35,10 +35,7 @@ export function siteConnection(site: Site, choice: Choice, claims: Claims = new 
   try {
     if (connection.tls) secureContext(connection.tls)
   } catch (cause) {
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `cacert, cert or key of ${name} in ${file.path}: ${(cause as Error).message}`,
-    )
+    throw invalidArgument(`cacert, cert or key of ${name} in ${file.path}: ${(cause as Error).message}`)
   }
   const guard = token === undefined ? undefined : new TokenGuard(site, connection, token, memory, isJoining)
   const foreign = (endpoint: string, clusterId: string, which: string): KeeperError =>
