@@ -385,6 +385,10 @@ export class KeeperError extends Error {
 
 export const invalidArgument = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
+/** The error for a file that the user has named. `what` is such as `write FILE`. */
+export const cannot = (what: string, cause: unknown, details: Record<string, unknown> = {}): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', `cannot ${what}: ${(cause as Error).message}`, details, { cause })
+
 /** Returns a KeeperError unchanged, and wraps anything else as E_INTERNAL with its cause. */
 export function asKeeperError(thrown: unknown): KeeperError {
   if (thrown instanceof KeeperError) return thrown

@@ -2,7 +2,7 @@
 
 import { createReadStream } from 'node:fs'
 import type { Readable } from 'node:stream'
-import { KeeperError } from './errors.js'
+import { cannot, KeeperError } from './errors.js'
 
 /** Rejects with E_TOO_LARGE, or with E_INVALID_ARGUMENT, whose cause is the system's error. */
 export async function readInput(
@@ -19,7 +19,7 @@ export async function readInput(
       if (bytes > bytesMax) break
     }
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${name}: ${(cause as Error).message}`, {}, { cause })
+    throw cannot(`read ${name}`, cause)
   }
   if (bytes > bytesMax) throw new KeeperError('E_TOO_LARGE', `${name} has more than ${bytesMax} bytes`)
   return Buffer.concat(chunks)

@@ -7,7 +7,7 @@ import { plainWords } from '../model/problems/texts.js'
 import { problemOfView } from '../model/problems/wire.js'
 import type { Problem } from '../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../model/records.js'
-import type { ClientContext } from './types.js'
+import type { Asking } from './types.js'
 
 export type DescribedProblem = Problem & PlainProblemText
 
@@ -16,8 +16,6 @@ export interface ProblemReading {
   /** Absent if the keeper has given no list. */
   readonly notes?: Omit<ProblemList__Output, 'problems'>
 }
-
-type Asking = Pick<ClientContext, 'client' | 'namespace'>
 
 /** Only a keeper with a leader and without trouble knows the state of the cluster. */
 export const isSound = ({ leader, trouble }: StatusResponse__Output): boolean => leader !== '' && trouble === ''

@@ -2,13 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { PlacementView__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { unfinishedText } from './summary.js'
-import type { ClientContext, Unfinished } from './types.js'
+import type { Asking, ClientContext, Unfinished } from './types.js'
 
 /** The placements that match a target; all for ''. */
-export async function placementsOf(
-  { client, namespace }: Pick<ClientContext, 'client' | 'namespace'>,
-  target: string,
-): Promise<PlacementView__Output[]> {
+export async function placementsOf({ client, namespace }: Asking, target: string): Promise<PlacementView__Output[]> {
   const all: PlacementView__Output[] = []
   let after = ''
   do {

@@ -66,3 +66,6 @@ type SiteEvent =
   /** What the check of waves has found at a site. */
   | { readonly kind: 'compiled'; readonly dir: string; readonly diagnostics: readonly Diagnostic__Output[] }
   | { readonly kind: 'secret-behind'; readonly name: string }
+
+/** What a call needs. */
+export type Asking = Pick<ClientContext, 'client' | 'namespace'>

@@ -7,6 +7,7 @@ import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
 import { exact } from '../../client/exact.js'
 import { followStream } from '../../client/repeating.js'
+import { prefixEnd } from '../../store/keys/kv-codec.js'
 import { withContext } from '../context.js'
 import { parseWhole } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
@@ -194,13 +195,8 @@ class EventDeduplicator {
 function range(key: string, prefix = false): { key: Buffer; rangeEnd?: Buffer } {
   const start = Buffer.from(key)
   if (!prefix) return { key: start }
-  const end = Buffer.from(start)
-  for (let at = end.length - 1; at >= 0; at--) {
-    const byte = end[at] ?? 0
-    if (byte === 0xff) continue
-    end[at] = byte + 1
-    return { key: start, rangeEnd: end.subarray(0, at + 1) }
-  }
+  const rangeEnd = prefixEnd(start)
+  if (rangeEnd) return { key: start, rangeEnd }
   // As in etcd, a range end of one zero byte means all keys from the start key on.
   return { key: start.length === 0 ? Buffer.from([0]) : start, rangeEnd: Buffer.from([0]) }
 }

@@ -11,7 +11,7 @@ import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import { counted } from '../output/counted.js'
 import type { Several } from '../sites/several.js'
-import { waitForRestart } from '../waiting/actions.js'
+import { waitForAction } from '../waiting/actions.js'
 import { waitForStop } from '../waiting/processes.js'
 import { printPeers } from './ps.js'
 
@@ -160,7 +160,7 @@ async function restart(
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${counted(processes.length, 'process')}`)
   if (options.wait === false) return ExitCode.done
-  const code = await waitForRestart(context, {
+  const code = await waitForAction(context, 'restart', {
     target,
     revision: verdictRevision,
     timeoutMs: timeoutMs && timeoutMs + (wave?.watchMs ?? 0),

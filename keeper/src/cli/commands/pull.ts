@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
-import { invalidArgument, KeeperError } from '../../base/errors.js'
+import { cannot, invalidArgument, KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
 import { readInput } from '../../base/read-input.js'
 import { fetchFiles, type LiveText } from '../../client/live-files.js'
@@ -207,12 +207,7 @@ async function replace(path: string, bytes: Uint8Array): Promise<boolean> {
     await rename(temporary, path)
   } catch (cause) {
     await rm(temporary, { force: true })
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `cannot write ${path}: ${(cause as Error).message}`,
-      { path },
-      { cause },
-    )
+    throw cannot(`write ${path}`, cause, { path })
   }
   return true
 }

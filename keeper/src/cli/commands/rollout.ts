@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import type { Wait } from '../../client/following.js'
 import { authorOf } from '../../client/git/author.js'
 import { isInProgress } from '../../client/rollouts.js'
+import type { Asking } from '../../client/types.js'
 import { type Context, withContext } from '../context.js'
 import { shortReason } from '../input/reason.js'
 import { parseWait, type WaitOptions, waitingOptions } from '../input/waiting.js'
@@ -134,10 +135,7 @@ export async function reportPromotion(
 }
 
 /** The rollouts in progress, for `keeper status`. Empty if the call fails. */
-export const rolloutsInProgress = ({
-  client,
-  namespace,
-}: Pick<Context, 'client' | 'namespace'>): Promise<RolloutView__Output[]> =>
+export const rolloutsInProgress = ({ client, namespace }: Asking): Promise<RolloutView__Output[]> =>
   client.call('rollouts', 'List', { namespace }).then(
     ({ rollouts }) => rollouts.filter(isInProgress),
     () => [],

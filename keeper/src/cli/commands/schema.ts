@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { Command } from 'commander'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { cannot, ExitCode, KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
 import {
   type DraftFile,
@@ -96,7 +96,7 @@ async function writeDraft({ output }: Context, dir: string, { name, path, bytes 
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'EEXIST')
       throw new KeeperError('E_DATA_EXISTS', `${file} exists`, { file }, { cause })
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot write ${file}: ${(cause as Error).message}`, {}, { cause })
+    throw cannot(`write ${file}`, cause)
   }
   if (output.json) output.value({ name, file })
   else output.line(`${file}: to review`)

@@ -1,32 +1,24 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { Command, Option } from 'commander'
-import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
+import { cannot, ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readIfThere } from '../../base/read-input.js'
 import { goOf } from '../../compiler/typegen/go.js'
 import { goSdkModule } from '../../compiler/typegen/go-handles.js'
 import { type GeneratedTypes, staleIn } from '../../compiler/typegen/typed-configs.js'
 import { typesOf } from '../../compiler/typegen/typescript.js'
-import type { CompileOutput, SourceTree } from '../../compiler/types.js'
 import { withContext } from '../context.js'
 import { compileDirectory, printCompilerDiagnostics } from '../files/compiled.js'
 import { counted } from '../output/counted.js'
 
 interface Options {
   out: string
-  lang: keyof typeof languages
+  lang: 'ts' | 'go'
   package?: string
   sdk?: boolean
   sdkModule: string
   check?: boolean
-}
-
-const languages = {
-  ts: (compiled: CompileOutput, tree: SourceTree, _options: Options, existing?: string) =>
-    typesOf(compiled, tree, existing),
-  go: (compiled: CompileOutput, tree: SourceTree, options: Options, existing?: string) =>
-    goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined, existing),
 }
 
 /** `keeper types`: generates types for `keeper.config(name)` in the Node SDK, or structs and handles for Go. */
@@ -35,7 +27,7 @@ export function typesCommand(): Command {
     .description('Generate TypeScript types for keeper.config(…), or Go structs, from a config directory')
     .argument('<dir>', 'the config directory')
     .requiredOption('-o, --out <file>', 'the module to write, e.g. src/keeper-configs.d.ts')
-    .addOption(new Option('--lang <language>', 'ts, or go').choices(Object.keys(languages)).default('ts'))
+    .addOption(new Option('--lang <language>', 'ts, or go').choices(['ts', 'go']).default('ts'))
     .option('--package <name>', 'the package of the Go file (default: the name of its folder)')
     .option('--sdk', 'with --lang go: also write a typed handle of the Go SDK for each config')
     .addOption(
@@ -72,7 +64,10 @@ Missing folders of --out are created.`,
         }
         const { out } = options
         const existing = (await readIfThere(out, limits.treeBytesMax))?.toString()
-        const types = languages[options.lang](compiled, tree, options, existing)
+        const types =
+          options.lang === 'go'
+            ? goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined, existing)
+            : typesOf(compiled, tree, existing)
         if (options.check) refuseStale(out, existing, types)
         else {
           await writeModule(out, types)
@@ -97,7 +92,7 @@ async function writeModule(out: string, { text }: GeneratedTypes): Promise<void>
     await mkdir(dirname(out), { recursive: true })
     await writeFile(out, text)
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot write ${out}: ${(cause as Error).message}`, { out }, { cause })
+    throw cannot(`write ${out}`, cause, { out })
   }
 }
 

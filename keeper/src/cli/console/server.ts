@@ -47,10 +47,9 @@ export async function serveConsole(
     if (output.json) output.value({ url })
     else output.line([text, `  ${url}`])
   }
-  const routes = new Routes(served, keys, () => announce('A browser is in. For another one:'))
+  const answerOf = routes(served, keys, () => announce('A browser is in. For another one:'))
   const server = createServer((request, response) => {
-    routes
-      .answer(request, response)
+    answerOf(request, response)
       .catch((thrown) => errorAnswer(asKeeperError(thrown)))
       .then((answer) => answer && sendAnswer(request, response, answer))
   })
@@ -64,57 +63,36 @@ export async function serveConsole(
   for (const upstream of served.upstreams.values()) upstream.close()
 }
 
-class Routes {
-  readonly #served: Served
-  readonly #keys: Keys
-  readonly #onAdmitted: () => void
-  readonly #page = pageRoute()
+/** Resolves with undefined if it has sent the response itself. */
+type Routes = (request: IncomingMessage, response: ServerResponse) => Promise<Answer | undefined>
 
-  constructor(served: Served, keys: Keys, onAdmitted: () => void) {
-    this.#served = served
-    this.#keys = keys
-    this.#onAdmitted = onAdmitted
+function routes({ first, readings, upstreams }: Served, keys: Keys, onAdmitted: () => void): Routes {
+  const page = pageRoute()
+  const redeem = async (request: IncomingMessage): Promise<Answer> => {
+    const token = keys.redeem(String(((await readJson(request)) as { key?: unknown } | null)?.key))
+    if (!token) throw notAdmitted()
+    onAdmitted()
+    return json({ token })
   }
-
-  /** Resolves with undefined if it has sent the response itself. */
-  async answer(request: IncomingMessage, response: ServerResponse): Promise<Answer | undefined> {
+  return async (request, response) => {
     // The URL has no `..` left, so the route below is the one that the site gets.
-    const url = URL.canParse(request.url ?? '', 'http://console')
-      ? new URL(request.url ?? '', 'http://console')
-      : undefined
+    const url = URL.parse(request.url ?? '', 'http://console')
     if (!url || foreignRequest(request, url.pathname, { listens: LOOPBACK, names: [], cert: undefined }))
       throw new KeeperError('E_PERMISSION', 'only the console’s own page may ask here')
     const [, name, route] = url.pathname.startsWith(SITE_PATH)
       ? (/^([^/]+)\/(.*)$/.exec(url.pathname.slice(SITE_PATH.length)) ?? [])
       : []
     if (name === undefined || route === undefined)
-      return emptyAnswer(302, { location: `${SITE_PATH}${encodeURIComponent(this.#served.first)}/${url.search}` })
+      return emptyAnswer(302, { location: `${SITE_PATH}${encodeURIComponent(first)}/${url.search}` })
     if (!route.startsWith('v1/')) {
       // The page is that of this command, and the same for every site.
       request.url = `/${route}`
-      await serveRoute(this.#page, { request, response, rights: allRights }, silentLogger)
+      await serveRoute(page, { request, response, rights: allRights }, silentLogger)
       return undefined
     }
-    if (route === 'v1/key') return this.#redeem(request)
-    if (!this.#keys.admits(bearerToken(request.headers.authorization))) throw notAdmitted()
-    return this.#data(decodePath(name, 'a site'), route, url, request, response)
-  }
-
-  async #redeem(request: IncomingMessage): Promise<Answer> {
-    const token = this.#keys.redeem(String(((await readJson(request)) as { key?: unknown } | null)?.key))
-    if (!token) throw notAdmitted()
-    this.#onAdmitted()
-    return json({ token })
-  }
-
-  async #data(
-    site: string,
-    route: string,
-    url: URL,
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<Answer | undefined> {
-    const { readings, upstreams } = this.#served
+    if (route === 'v1/key') return redeem(request)
+    if (!keys.admits(bearerToken(request.headers.authorization))) throw notAdmitted()
+    const site = decodePath(name, 'a site')
     if (route === 'v1/names') return json({ names: readings ? [...upstreams.keys()] : [] })
     if (readings && route === 'v1/sites') return json(await readings.overview())
     if (readings && route === 'v1/spread')

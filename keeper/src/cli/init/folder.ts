@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { readCredentialFile } from '@keeper/proto/wire'
-import { invalidArgument, KeeperError } from '../../base/errors.js'
+import { cannot, invalidArgument } from '../../base/errors.js'
 
 /** File contents by path, relative to the folder. */
 export type Files = Record<string, string>
@@ -47,6 +47,6 @@ function attempt<T>(what: string, act: () => T): T {
   try {
     return act()
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `cannot ${what}: ${(cause as Error).message}`, {}, { cause })
+    throw cannot(what, cause)
   }
 }

@@ -1,5 +1,5 @@
 import { open, writeFile } from 'node:fs/promises'
-import { KeeperError } from '../../base/errors.js'
+import { cannot, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { platform } from '../../base/platform.js'
 import { systemRandom } from '../../base/random.js'
@@ -42,13 +42,7 @@ export async function addSealingKey(file: string): Promise<{ readonly id: string
     await writeFile(file, line, { flag: 'wx', mode: 0o600 })
     return { id, isFirst: true }
   } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code !== 'EEXIST')
-      throw new KeeperError(
-        'E_INVALID_ARGUMENT',
-        `cannot write ${file}: ${(cause as Error).message}`,
-        { file },
-        { cause },
-      )
+    if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') throw cannot(`write ${file}`, cause, { file })
   }
   const before = await readPrivate(file)
   // Throws if the existing file is not a valid key file.

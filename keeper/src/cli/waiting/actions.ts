@@ -38,7 +38,7 @@ function printProcesses({ error, siteOption }: Output, heading: string, some: Vi
 }
 
 /** Resolves with the exit code. Rejects with E_TIMEOUT. */
-async function waitForAction(context: Context, kind: Kind, action: Action): Promise<number> {
+export async function waitForAction(context: Context, kind: Kind, action: Action): Promise<number> {
   const { output } = context
   const { target, revision, watchMs } = action
   const ps = `keeper ps${output.siteOption}`
@@ -61,12 +61,9 @@ async function waitForAction(context: Context, kind: Kind, action: Action): Prom
   return exitCodeOfWait[verdict?.state === 'bad' ? 'bad' : 'inconclusive']
 }
 
-export const waitForRestart = (context: Context, action: Action): Promise<number> =>
-  waitForAction(context, 'restart', action)
-
 const namesOf = (some: Views): string => briefList(some.map(({ name }) => name))
 
-/** As `waitForRestart`. It rejects with E_CONFLICT if the host is resumed, or if a process with data still runs there. */
+/** As `waitForAction`. It rejects with E_CONFLICT if the host is resumed, or if a process with data still runs there. */
 export async function waitForDrain(context: Context, action: Action): Promise<number> {
   const { client, namespace, output } = context
   const { target: host } = action

@@ -5,7 +5,7 @@ import { hasUncommittedEdits } from '../../model/commits.js'
 import { SECRET_ACTION } from '../../model/records/secret.js'
 import { sourceParts } from '../../model/sources.js'
 import { isInProgress } from '../rollouts.js'
-import type { ClientContext } from '../types.js'
+import type { Asking } from '../types.js'
 import type { Stage } from './overview-types.js'
 
 export type ChangeSet = ChangeSetView__Output
@@ -18,10 +18,7 @@ export interface History {
 }
 
 /** Rejects at a site without a quorum, so that an old answer never counts as evidence. */
-export async function readHistory(
-  { client, namespace }: Pick<ClientContext, 'client' | 'namespace'>,
-  limit: number,
-): Promise<History> {
+export async function readHistory({ client, namespace }: Asking, limit: number): Promise<History> {
   // In this order, a change set that is approved meanwhile is in both lists, and never in neither.
   const { sets: parked } = await client.call('control', 'Pending', { namespace })
   const [{ sets }, { rollouts }] = await Promise.all([

@@ -11,7 +11,7 @@ import { membersIfKnown } from '../fleet.js'
 import type { DescribedProblem } from '../keeper-state.js'
 import { isSound, readProblems, readStatus } from '../keeper-state.js'
 import { isKeeperFailure } from '../retry.js'
-import type { ClientContext } from '../types.js'
+import type { Asking } from '../types.js'
 import type { Choice } from './choice.js'
 import {
   type ChangeSet,
@@ -37,10 +37,7 @@ export interface Reading {
 /** By site. One that has not answered yet is missing. */
 export type Readings = ReadonlyMap<string, Reading | KeeperError>
 
-export async function readSite(
-  context: Pick<ClientContext, 'client' | 'namespace'>,
-  changeSetsMax: number = limits.siteChangeSetsMax,
-): Promise<Reading> {
+export async function readSite(context: Asking, changeSetsMax: number = limits.siteChangeSetsMax): Promise<Reading> {
   const status = await readStatus(context)
   const [members, { problems }, history] = await Promise.all([
     membersIfKnown(context),
