@@ -21,6 +21,7 @@ import type { Context } from './types.js'
 
 export type { Context }
 
+/** Resolves with the exit code, or with nothing for success. */
 type Body<Given, Options, Args> = (given: Given, args: Args, options: Options) => Promise<number | undefined>
 
 export interface ContextOptions<Options, Args> {

@@ -46,7 +46,7 @@ export function accessCommand(): Command {
     .addCommand(check)
 }
 
-async function initToken({ output, signal }: Context, dataDir: string): Promise<number> {
+async function initToken({ output, signal }: Context, dataDir: string): Promise<undefined> {
   const token = newToken()
   try {
     if (readdirSync(dataDir).length === 0) throw new Error('it is empty')
@@ -65,5 +65,4 @@ async function initToken({ output, signal }: Context, dataDir: string): Promise<
   if (!valid) output.error(`the token is not valid yet: it will be once the keeper of ${dataDir} runs and has a quorum`)
   else if (output.terminal)
     output.error('It has every permission for a day, and is not shown again. Use it as KEEPER_TOKEN.')
-  return 0
 }

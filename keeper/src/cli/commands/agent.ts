@@ -170,7 +170,7 @@ async function askAgent<Answer>({ dataDir, name }: Options, request: LocalReques
   )
 }
 
-async function ps({ output }: Context, _args: [], options: Options): Promise<number> {
+async function ps({ output }: Context, _args: [], options: Options): Promise<undefined> {
   const processes = await askAgent<LocalProcess[]>(options, { kind: 'ps' })
   const rows = processes.map(
     ({ path, state, sinceWallMs, pid, restarts, cores, rssBytes, descriptors, version, reason }) => [
@@ -190,15 +190,13 @@ async function ps({ output }: Context, _args: [], options: Options): Promise<num
   const head = ['PROCESS', 'STATE', 'SINCE', 'PID', 'RESTARTS', 'CPU', 'MEMORY', 'FDS', 'VERSION', 'WHY NOT']
   if (output.json) for (const one of processes) output.value(one)
   else output.line(table(head, rows, 'no processes'))
-  return ExitCode.done
 }
 
-async function shutdown({ output }: Context, _args: [], options: Options): Promise<number> {
+async function shutdown({ output }: Context, _args: [], options: Options): Promise<undefined> {
   if (!output.json) output.line('draining and stopping the processes of this host')
   const stopped = await askAgent<string[]>(options, { kind: 'shutdown' })
   if (output.json) output.value({ stopped })
   else output.line(`stopped: ${stopped.join(', ') || 'nothing ran'}. The next agent starts them again`)
-  return ExitCode.done
 }
 
 async function logs(context: Context, [path]: [string], options: Options & LogOptions): Promise<number> {

@@ -151,7 +151,7 @@ function listCommand(): Command {
           output.error(`${member} did not answer: the commands of its processes are missing`)
         if (output.json) {
           output.value({ served, commands })
-          return ExitCode.done
+          return
         }
         const servedRows = served.map((one) => [one.name, one.role, String(one.processes), one.description])
         output.line(table(['COMMAND', 'ROLE', 'PROCESSES', 'DESCRIPTION'], servedRows, 'no process serves a command'))
@@ -166,7 +166,6 @@ function listCommand(): Command {
           one.author,
         ])
         output.line(['', ...table(['ID', 'COMMAND', 'TARGET', 'STATE', 'DONE', 'BEGUN', 'BY'], rows, 'none was run')])
-        return ExitCode.done
       }),
     )
 }
@@ -182,7 +181,6 @@ function cancelCommand(): Command {
         const view = await client.call('operations', 'Cancel', request)
         if (output.json) output.value(view)
         else output.line(`${view.id} is cancelled · ${view.done} of ${view.targets} were done`)
-        return ExitCode.done
       }),
     )
 }

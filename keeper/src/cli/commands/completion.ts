@@ -19,7 +19,6 @@ Examples:
     .action(
       withContext<object, [Shell]>(async ({ output }, [shell]) => {
         output.data(completionScript(command.parent ?? command, shell).trimEnd())
-        return 0
       }),
     )
 }

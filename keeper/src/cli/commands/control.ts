@@ -47,7 +47,7 @@ export const controlCommand = (): Command =>
     )
 
 /** Lifts the brakes. It refuses while control is paused, because the same request would also end the pause. */
-async function liftBrakes({ client, namespace, output }: Context, _args: [], { reason }: Options): Promise<number> {
+async function liftBrakes({ client, namespace, output }: Context, _args: [], { reason }: Options): Promise<undefined> {
   const { pausedBy } = await client.call('operations', 'Automation', { namespace })
   if (pausedBy !== '')
     throw new KeeperError(
@@ -62,7 +62,6 @@ async function liftBrakes({ client, namespace, output }: Context, _args: [], { r
   })
   if (output.json) output.value(plain(view))
   else output.line('the brakes are lifted')
-  return 0
 }
 
 const switchCommand = (name: 'pause' | 'resume', description: string, lines: readonly string[]): Command =>
@@ -77,6 +76,5 @@ const switchCommand = (name: 'pause' | 'resume', description: string, lines: rea
         const view = await client.call('operations', 'SetPaused', request)
         if (output.json) output.value(plain(view))
         else for (const line of lines) output.line(line)
-        return 0
       }),
     )

@@ -97,7 +97,7 @@ const notes: Readonly<Record<string, (folder: DataFolderView__Output) => string>
   missing: ({ name }) => `put it back, or keeper data move ${name} --help`,
 }
 
-async function list({ client, namespace, output }: Context): Promise<number> {
+async function list({ client, namespace, output }: Context): Promise<undefined> {
   const all: DataFolderView__Output[] = []
   let after = ''
   do {
@@ -121,5 +121,4 @@ async function list({ client, namespace, output }: Context): Promise<number> {
         'no data folders: a role gets them by `data: true` in its deploy',
       ),
     )
-  return ExitCode.done
 }

@@ -59,7 +59,7 @@ const timeOfLine = (line = ''): number => Date.parse(line.slice(0, line.indexOf(
 const LATE_LINES_MS = 1_000
 const TIMER_MS_MAX = 2 ** 31 - 1
 
-async function run(context: Context, _args: [], options: Options): Promise<number> {
+async function run(context: Context, _args: [], options: Options): Promise<undefined> {
   const { output, namespace } = context
   const { passes, sinceMs, untilMs } = timelineFilter(options, Date.now(), '--')
   const { target } = options
@@ -119,7 +119,6 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
     const advice = target ? ': `keeper ps` lists processes' : ''
     output.error(`no line ${parts.filter(Boolean).join(' ')} passes the filters${advice}`)
   }
-  return 0
 }
 
 async function newestEvents(context: Context, request: EventsRequest): Promise<EventView__Output[]> {

@@ -33,7 +33,6 @@ export function explainCommand(): Command {
         const found = await client.call('changes', 'Explain', request)
         if (output.json) output.value(plain(found))
         else print(output, found, name)
-        return 0
       }),
     )
 }

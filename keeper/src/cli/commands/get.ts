@@ -54,7 +54,6 @@ export function getCommand(): Command {
           else if (output.json)
             output.value({ name, revision: Number(view.revision), value: part, ...staleJson(view.oldSinceMs) })
           else output.data(output.terminal ? safeJson(plainJson(part, 2)) : plainJson(part))
-          return 0
         },
         { atSites: { heading: 'VALUE' } },
       ),

@@ -57,7 +57,6 @@ export function historyCommand(): Command {
             await listRevisions(context, { ...what, name }).catch((error) =>
               listSecret(context, { ...what, name }, error),
             )
-          return 0
         },
         { atSites: { heading: 'HISTORY', rankOf: (row) => -Date.parse(row.get('TIME') ?? '') } },
       ),

@@ -82,14 +82,14 @@ const drainedText = (host: HostView__Output): string =>
 const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
   `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control lift-brakes`
 
-async function list(context: Context): Promise<number> {
+async function list(context: Context): Promise<undefined> {
   const { client, namespace, output } = context
   const answer = await client.call('deploy', 'Hosts', { namespace, orOld: true })
   warnIfStale(output, answer.oldSinceMs)
   if (output.json) {
     for (const host of answer.hosts)
       output.value({ ...host, sinceMs: Number(host.sinceMs), drainedMs: Number(host.drainedMs) })
-    return ExitCode.done
+    return
   }
   if (answer.brake) output.line(paint(output, 'red', brakeText(answer)))
   const rows = answer.hosts.map((host) => [
@@ -105,7 +105,6 @@ async function list(context: Context): Promise<number> {
   const head = ['HOST', 'STATE', 'SINCE', 'UP', 'LABELS', 'NOTE', 'VERSION']
   output.table({ head, rows, empty: 'no hosts: start `keeper agent` on one' })
   noteIfMixed(output, versionGroups(await membersIfKnown(context), answer.hosts))
-  return ExitCode.done
 }
 
 /** A line for each drained host, for `keeper status`. */

@@ -51,7 +51,6 @@ function putCommand(): Command {
           const { revision } = await client.call('kv', 'Txn', { txn })
           if (output.json) output.value({ key, revision: Number(revision) })
           else output.line(`r${revision}`)
-          return 0
         },
       ),
     )
@@ -97,7 +96,6 @@ function getCommand(): Command {
           if (!options.prefix && kvs.length === 0) throw new KeeperError('E_NOT_FOUND', `no key ${key}`)
           for (const kv of kvs) printKey(output, kv, options.prefix === true, options.keysOnly === true)
         }
-        return 0
       }),
     )
 }
@@ -118,7 +116,6 @@ function removeCommand(): Command {
         const deleted = Number(txn?.results[0]?.delete?.deleted ?? 0)
         if (output.json) output.value({ deleted, revision: Number(revision) })
         else output.line(`${deleted} deleted`)
-        return 0
       }),
     )
 }
@@ -164,7 +161,6 @@ function watchCommand(): Command {
               })
           }
         }
-        return 0
       }),
     )
 }

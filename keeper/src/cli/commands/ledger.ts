@@ -34,7 +34,7 @@ export function ledgerCommand(): Command {
             printLedger(output, view)
             if (name && !output.json)
               for (const line of await sessionlessWarning(context, name, view)) output.line(line)
-            return 0
+            return
           }
           let printed = ''
           for await (const view of followStream(context, 'configs', 'WatchLedger', () => request)) {
@@ -42,7 +42,6 @@ export function ledgerCommand(): Command {
             if (text !== printed) printLedger(output, view)
             printed = text
           }
-          return 0
         },
         { atSites: { heading: 'LEDGER', keepsEqualRows: true } },
       ),

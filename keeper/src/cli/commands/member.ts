@@ -36,11 +36,10 @@ function listCommand(): Command {
         if (output.json) {
           for (const member of members)
             output.value(plain({ ...member, clusterId, runningVersion: runningVersion(member, listed) }))
-          return 0
+          return
         }
         printMembers(output, listed)
         noteIfMixed(output, versionGroups(listed, (await hostsIfKnown(context))?.hosts))
-        return 0
       }),
     )
 }

@@ -32,7 +32,6 @@ export function pendingCommand(): Command {
           if (output.json) for (const set of sets) output.value(plain(set))
           else if (id === '') printAll(output, sets)
           else for (const set of sets) printOne(output, set)
-          return 0
         },
         { atSites: { heading: 'CHANGE SET' } },
       ),

@@ -51,7 +51,6 @@ export function recoverQuorumCommand(): Command {
           output.line(
             `${out} is ${made.memberName}, alone in the new cluster ${made.clusterId}, epoch ${made.storeEpoch} · start it: keeper serve --name ${made.memberName} --data-dir ${out}`,
           )
-        return 0
       }),
     )
 }

@@ -15,7 +15,7 @@ export const releaseCommand = (): Command =>
     .addHelpText('after', '\nExamples:\n  keeper release push/room\n  keeper release 7c1d90e24b6a-1 --site all')
     .action(withContext<object, [string]>(release, { atSites: { heading: 'RESULT' } }))
 
-async function release(context: Context, [given]: [string]): Promise<number> {
+async function release(context: Context, [given]: [string]): Promise<undefined> {
   const { client, output, namespace } = context
   const ofChange = CHANGE_ID.test(given) ? await heldBy(context, given) : []
   for (const name of ofChange.length > 0 ? ofChange : [await storedName(context, given)]) {
@@ -25,7 +25,6 @@ async function release(context: Context, [given]: [string]): Promise<number> {
       output.line(`${name} released: its source may change it again; a watched folder tries its last edit at once`)
     else output.line(CHANGE_ID.test(name) ? `no hold here comes from a change ${name}` : `${name} was not held`)
   }
-  return 0
 }
 
 /** No config has such a name, because each lies in a folder. A revision is none, because sites count their own. */

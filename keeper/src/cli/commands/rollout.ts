@@ -50,7 +50,6 @@ export const rolloutCommand = (): Command =>
           )
           // Scripts read each line of JSON as a rollout, unless they ask for more.
           if (!output.json || withWatches) printWatches(output, shownWatches(watches, rollouts, all === true))
-          return 0
         },
         { atSites: { heading: 'ROLLOUT' } },
       ),
@@ -87,7 +86,6 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
           output,
           rollouts.filter(({ revision }) => revision === rollouts[0]?.revision),
         )
-        return 0
       }),
     )
 

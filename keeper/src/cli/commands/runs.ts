@@ -1,7 +1,6 @@
 import type { JobRun__Output } from '@keeper/proto'
 import { toPlain } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../context.js'
@@ -21,7 +20,7 @@ async function list(
   { client, namespace, output }: Context,
   [target = '']: [string | undefined],
   options: { limit: string },
-): Promise<number> {
+): Promise<undefined> {
   const limit = parseWhole('--limit', options.limit, 1, limits.jobRunsListedMax)
   const { runs, more } = await client.call('deploy', 'Runs', { namespace, target, limit })
   if (output.json) {
@@ -33,12 +32,11 @@ async function list(
         endedMs: Number(run.endedMs),
         ...(endCause && { endCause: toPlain('ProcessCause', endCause) }),
       })
-    return ExitCode.done
+    return
   }
   const head = ['FIRING', 'NAME', 'HOST', 'ATTEMPTS', 'START', 'END', 'RESULT', 'REASON']
   output.line(table(head, runs.map(rowOf), `no runs yet: \`keeper ps${target && ` ${target}`}\` shows the next firing`))
   if (more > 0) output.line(`${more} older ${more === 1 ? 'row' : 'rows'}: raise --limit`)
-  return ExitCode.done
 }
 
 const timeOf = (wallMs: string): string => `${new Date(Number(wallMs)).toISOString().slice(0, 19)}Z`

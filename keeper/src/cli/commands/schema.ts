@@ -137,7 +137,6 @@ Other settings in .vscode/settings.json are kept, with their comments. YAML file
           output.line(
             `${join(written.workspace, '.vscode/settings.json')}: schemas of ${counted(written.schemas, 'config')}`,
           )
-        return ExitCode.done
       }),
     )
 }

@@ -166,7 +166,6 @@ function listCommand(): Command {
           ])
           output.line(table(['NAME', 'VERSION', 'REVISION', 'SINCE', 'BY', 'KEY', 'USED BY'], rows, 'no secrets'))
         }
-        return 0
       }),
     )
 }
@@ -181,7 +180,6 @@ function removeCommand(): Command {
         const { revision } = await client.call('secrets', 'Remove', { namespace, name })
         if (output.json) output.value({ name, revision: Number(revision) })
         else output.line(`r${revision} ${name}  removed`)
-        return 0
       }),
     )
 }
@@ -207,7 +205,6 @@ Keep a copy of the file in a safe place.`,
         const { id, isFirst } = await addSealingKey(file)
         if (output.json) output.value({ file, key: id })
         else output.line(`${file}: key ${id}${isFirst ? '' : ', in front of the others'}`)
-        return 0
       }),
     )
 }

@@ -61,7 +61,6 @@ function statusCommand(): Command {
             `${file} · whole · cluster ${found.clusterId} epoch ${found.storeEpoch} · r${found.systemRevision}, keys r${found.userRevision} · ` +
               `entry ${found.index} of term ${found.term} · ${found.records} records · by ${found.memberName} ${found.version} at ${new Date(found.wallMs).toISOString()}`,
           )
-        return 0
       }),
     )
 }
@@ -98,7 +97,7 @@ function restoreCommand(): Command {
     .action(withContext<RestoreFlags, [string]>(({ output }, [file], flags) => restore(output, file, flags)))
 }
 
-async function restore(output: Output, file: string, flags: RestoreFlags): Promise<number> {
+async function restore(output: Output, file: string, flags: RestoreFlags): Promise<undefined> {
   const { dataDir, name, initialCluster, epoch } = flags
   const { restoreSnapshot } = await import('../../main.js')
   const { header, ...restored } = await restoreSnapshot({
@@ -126,7 +125,6 @@ async function restore(output: Output, file: string, flags: RestoreFlags): Promi
     )
   if (output.json) output.value({ dataDir, name, ...restored, userRevision: header.userRevision })
   else output.line(lines)
-  return 0
 }
 
 async function save(context: Context, file: string): Promise<number> {

@@ -44,7 +44,7 @@ export function tokenCommand(): Command {
 const bare = (name: string): string => name.replace(/^token:/, '')
 const timeOf = (ms: string): string => `${new Date(Number(ms)).toISOString().slice(0, 19)}Z`
 
-async function create({ client, output }: Context, [name]: [string], { ttl }: { ttl: string }): Promise<number> {
+async function create({ client, output }: Context, [name]: [string], { ttl }: { ttl: string }): Promise<undefined> {
   const ttlMs = Math.round(parseDuration('--ttl', ttl))
   if (ttlMs === 0) throw invalidArgument('--ttl: every token must expire; expected a time such as 30d')
   const token = newToken()
@@ -54,15 +54,13 @@ async function create({ client, output }: Context, [name]: [string], { ttl }: { 
   if (output.json) output.value(plain({ ...view, token }))
   else output.line(token)
   if (output.terminal) output.error(`token:${view.name} is valid until ${timeOf(view.endsMs)}. It is not shown again.`)
-  return 0
 }
 
-async function list({ client, output }: Context): Promise<number> {
+async function list({ client, output }: Context): Promise<undefined> {
   const { tokens } = await client.call('access', 'ListTokens', {})
   const rows = tokens.map((one) => [one.name, one.state, timeOf(one.endsMs), timeOf(one.createdMs), one.author])
   if (output.json) output.value(plain({ tokens }))
   else output.line(table(['NAME', 'STATE', 'ENDS', 'CREATED', 'BY'], rows, 'no tokens'))
-  return 0
 }
 
 async function revokeAtSites(several: Several, [names]: [string[]]): Promise<number> {

@@ -29,7 +29,6 @@ export function watchCommand(): Command {
             view.removed ? { name, revision, removed: true } : { name, revision, value: parseExact(view.valueJson) },
           )
         }
-        return 0
       }),
     )
 }
