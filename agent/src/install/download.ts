@@ -31,8 +31,8 @@ const decoders: ReadonlyMap<string, () => Transform> = new Map([
 export async function download(job: Job, to: Tree, onProgress: (text: string) => void): Promise<Copied> {
   const { from, sha256 } = job.artefact
   if (!from.startsWith('https://') || sha256 === undefined) throw new Error('a URL needs https and a sha256')
-  if (!URL.canParse(from)) throw new Error('its URL is not valid')
-  const url = new URL(from)
+  const url = URL.parse(from)
+  if (!url) throw new Error('its URL is not valid')
   const authorization = authorizationOf(job.login, url)
   const [name, stall] = [fileNameOf(job.artefact), new AbortController()]
   // `of` is the Content-Length, or NaN if it is unknown.
@@ -122,7 +122,7 @@ async function follow(first: URL, authorization: string | undefined, signal: Abo
       throw refusal(`${server} answers ${status}${status === 401 || status === 403 ? advice : ''}`, answer)
     }
     if (left === 0) throw new Error(`${server} redirects more than ${limits.redirectsMax} times`)
-    const next = URL.canParse(headers.location, url.href) ? new URL(headers.location, url) : undefined
+    const next = URL.parse(headers.location, url.href)
     if (!next || !/^https?:$/.test(next.protocol)) throw new Error(`${server} redirects to no valid URL`)
     url = next
   }

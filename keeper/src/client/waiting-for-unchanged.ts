@@ -4,6 +4,7 @@ import { nameOf, settingsPath } from '../compiler/source/naming.js'
 import type { SourceTree } from '../compiler/types.js'
 import { BRIDGE_CONFIG } from '../model/bridge.js'
 import type { Changed } from './following.js'
+import { isInProgress } from './rollouts.js'
 import type { ClientContext } from './types.js'
 
 /** Waits for the folder's running rollouts, then for its roles and configs. Returns the first failure of `waiter`. */
@@ -63,9 +64,7 @@ async function unreadableConfigs({ client, namespace }: ClientContext, own: Read
 /** The rollouts of these configs that have not ended. They may still go back. */
 async function runningRollouts({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<Changed[]> {
   const listed = await client.call('rollouts', 'List', { namespace }).catch(nothingSeen)
-  const running = listed?.rollouts.filter(
-    ({ state, names }) => (state === 'running' || state === 'paused') && names.some((name) => own.has(name)),
-  )
+  const running = listed?.rollouts.filter((one) => isInProgress(one) && one.names.some((name) => own.has(name)))
   // A rollout is listed once for each of its roles.
   return [...new Map(running?.map((one) => [one.revision, one])).values()]
 }

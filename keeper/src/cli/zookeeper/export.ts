@@ -1,7 +1,7 @@
 /** `keeper export zookeeper`: writes the tree as a data directory of ZooKeeper. */
 
 import { createReadStream } from 'node:fs'
-import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtempDisposable, readdir, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { briefList } from '../../base/brief-list.js'
@@ -42,46 +42,40 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
   if ((await readdir(folder).catch(() => [])).length > 0)
     throw new KeeperError('E_DATA_EXISTS', `${folder} is not empty, and ZooKeeper would mix its files with the export`)
   // A folder that cannot be written must fail before the subtree is closed.
-  const partial = await mkdir(out, { recursive: true })
-    .then(() => mkdtemp(`${folder}.`))
+  await using partial = await mkdir(out, { recursive: true })
+    .then(() => mkdtempDisposable(`${folder}.`))
     .catch((cause: NodeJS.ErrnoException) => {
       throw invalidArgument(`--out: cannot write to ${out}: ${cause.code}`)
     })
-  try {
-    if (options.close) await closeAndWait(context, options)
-    const store = await (snapshot
-      ? expectFile(snapshot).then(() => loadStore(createReadStream(snapshot)))
-      : downloadStore(context))
-    const closed = store.tree.isClosed(root)
-    if (options.close && !closed)
-      throw new KeeperError('E_CONFLICT', `another command has opened ${root}: see keeper events`)
-    const { findings, ...exported } = contentOf(store, root)
-    const content = { ...exported, nodes: withoutPrefix(exported.nodes, options.prefix) }
-    // Clients may see later zxids on Keeper, and ZooKeeper refuses a client that is ahead of it.
-    const epoch = Math.floor(store.tree.zxid / ZXIDS_PER_EPOCH) + 1
-    const zxid = (epoch * ZXIDS_PER_EPOCH).toString(16)
-    output.progress(`writing ${content.nodes.length} nodes`)
-    await writeFile(join(partial, `snapshot.${zxid}`), encodeZooKeeperSnapshot(content), { flush: true })
-    for (const name of ['acceptedEpoch', 'currentEpoch'])
-      await writeFile(join(partial, name), String(epoch), { flush: true })
-    await syncFolder(partial)
-    await rename(partial, folder)
-    await syncFolder(out)
+  if (options.close) await closeAndWait(context, options)
+  const store = await (snapshot
+    ? expectFile(snapshot).then(() => loadStore(createReadStream(snapshot)))
+    : downloadStore(context))
+  const closed = store.tree.isClosed(root)
+  if (options.close && !closed)
+    throw new KeeperError('E_CONFLICT', `another command has opened ${root}: see keeper events`)
+  const { findings, ...exported } = contentOf(store, root)
+  const content = { ...exported, nodes: withoutPrefix(exported.nodes, options.prefix) }
+  // Clients may see later zxids on Keeper, and ZooKeeper refuses a client that is ahead of it.
+  const epoch = Math.floor(store.tree.zxid / ZXIDS_PER_EPOCH) + 1
+  const zxid = (epoch * ZXIDS_PER_EPOCH).toString(16)
+  output.progress(`writing ${content.nodes.length} nodes`)
+  await writeFile(join(partial.path, `snapshot.${zxid}`), encodeZooKeeperSnapshot(content), { flush: true })
+  for (const name of ['acceptedEpoch', 'currentEpoch'])
+    await writeFile(join(partial.path, name), String(epoch), { flush: true })
+  await syncFolder(partial.path)
+  await rename(partial.path, folder)
+  await syncFolder(out)
 
-    const [file, nodes] = [join(folder, `snapshot.${zxid}`), content.nodes.length]
-    printWarnings(output, findings)
-    if (output.json) output.value({ root, file, nodes, zxid: `0x${zxid}`, closed, findings })
-    else {
-      output.line(`${file} · ${nodes} nodes · zxid 0x${zxid} · ${root} is ${closed ? 'closed' : 'open'} on Keeper`)
-      output.line(`Start each server of ZooKeeper with a copy of ${folder} in its dataDir, and an empty dataLogDir.`)
-      output.line(
-        'The snapshot replaces all data of an ensemble: if the old one has other live paths, start a new one.',
-      )
-    }
-    return ExitCode.done
-  } finally {
-    await rm(partial, { recursive: true, force: true })
+  const [file, nodes] = [join(folder, `snapshot.${zxid}`), content.nodes.length]
+  printWarnings(output, findings)
+  if (output.json) output.value({ root, file, nodes, zxid: `0x${zxid}`, closed, findings })
+  else {
+    output.line(`${file} · ${nodes} nodes · zxid 0x${zxid} · ${root} is ${closed ? 'closed' : 'open'} on Keeper`)
+    output.line(`Start each server of ZooKeeper with a copy of ${folder} in its dataDir, and an empty dataLogDir.`)
+    output.line('The snapshot replaces all data of an ensemble: if the old one has other live paths, start a new one.')
   }
+  return ExitCode.done
 }
 
 /**

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto'
 import type { ImportedNode, ListedNode__Output, OpenSubtreeResponse__Output, TreeMove__Output } from '@keeper/proto'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { batchesBySize, batchesOf } from '../../base/lists.js'
 import { authorOf } from '../../client/git/author.js'
 import type { MovePurpose } from '../../model/records/tree-move.js'
 import { isInSubtree } from '../../store/tree/tree.js'
@@ -104,18 +105,8 @@ export async function abortMove(context: Context, root: string, source?: string)
   return ExitCode.done
 }
 
-function* sizedBatches<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Generator<Item[]> {
-  let batch: Item[] = []
-  let size = 0
-  for (const item of items) {
-    size += sizeOf(item)
-    if (batch.push(item) < limits.zkStepNodes && size < limits.zkSliceBytes) continue
-    yield batch
-    batch = []
-    size = 0
-  }
-  if (batch.length > 0) yield batch
-}
+const sizedBatches = <Item>(items: readonly Item[], sizeOf: (item: Item) => number): Item[][] =>
+  batchesOf(items, limits.zkStepNodes).flatMap((batch) => batchesBySize(batch, limits.zkSliceBytes, sizeOf))
 
 /** Splits the writes into requests. A batch has each node's first piece of data; later pieces are sent one by one. */
 function* requestsOf(writes: readonly PlannedNode[]): Generator<ImportedNode[]> {
