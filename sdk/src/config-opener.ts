@@ -45,7 +45,7 @@ export class ConfigOpener {
   async ready(): Promise<void> {
     this.#use.check()
     const { configs, applier } = this.#use.client
-    await Promise.all(configs.waiting().map((entry) => this.#waitFor(entry).waited))
+    await Promise.all(configs.waiting().flatMap(({ waiters }) => Array.from(waiters, ({ promise }) => promise)))
     await applier.swapper.idle()
   }
 

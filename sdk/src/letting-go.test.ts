@@ -77,6 +77,15 @@ test('leave ends what waits for a value, however long it would', async () => {
   expect(keeper.runtime.nextTimerMs).toBeUndefined()
 })
 
+test('`ready` rejects when a request that it waits for is aborted', async () => {
+  const { keeper } = await new ScriptedKeeper().welcomed()
+  const abort = new AbortController()
+  const waits = [keeper.config('push/none', { signal: abort.signal }), keeper.ready()]
+  abort.abort(new Error('not needed'))
+  await Promise.all(waits.map((wait) => expect(wait).rejects.toThrow('not needed')))
+  await keeper.ready()
+})
+
 test('a config that does not come is named after a second, with the reason and where to look', async () => {
   const keeper = await new ScriptedKeeper().welcomed()
   const missing = expect(keeper.keeper.config('push/none')).rejects.toMatchObject({ code: 'E_NOT_FOUND' })

@@ -74,7 +74,7 @@ const (
 
 // Configs.
 const (
-	ConfigNameBytes   = 1024
+	ConfigNameBytes   = 512
 	Subscriptions     = 1024
 	PushBytes         = 64 << 20
 	PushesQueued      = 1024
