@@ -27,8 +27,9 @@ describeReleases((_release, built) => {
     await expect.poll(() => said('has 8')).toBe(3)
     const publish = async (refuser) => {
       await writeTree(site.folder, { 'config/shop/app.json': JSON.stringify({ refuser }) })
-      return await site.apply({}, '--now', '--wait')
+      return await site.apply({}, '--wait')
     }
+    expect((await site.apply({}, '--now')).stderr).toContain('which does not know --now')
     outputOf(await publish(9))
     expect(await said('has 9')).toBe(3)
     for (const refuser of [1, 2, 3]) expect((await publish(refuser)).stdout).toContain('0/1 applied, 1 rejected')

@@ -20,8 +20,7 @@ export class LazyClient implements Client {
   readonly watch: Client['watch'] = async (service, method, request) =>
     (await this.#loaded()).watch(service, method, request)
 
-  readonly stream: Client['stream'] = async (service, method, requestId) =>
-    (await this.#loaded()).stream(service, method, requestId)
+  readonly stream: Client['stream'] = async (...args) => (await this.#loaded()).stream(...args)
 
   async passOver(): Promise<boolean> {
     return (await this.#loaded()).passOver()
