@@ -1,6 +1,7 @@
 /** A process's failed requests in the last minutes, as its keeper remembers and reports them. */
 
 import { limits } from '../base/limits.js'
+import type { ErrorSelectors } from './role.js'
 
 export interface RequestCounts {
   readonly failed: number
@@ -17,11 +18,15 @@ export interface ErrorPeriod extends RequestCounts {
 export interface ErrorReport {
   /** `counts` come from the role's `errors`. `shares` are readings of `keeper.errors`, each as a share of one request. */
   readonly kind: 'counts' | 'shares'
+  /** As `keyOfSelectors`. Counts of different selectors are never compared. */
+  readonly selectors?: string
   /** The oldest first, and short because rows are many. The times are ages. */
   readonly periods: readonly (readonly [fromAgoMs: number, toAgoMs: number, failed: number, all: number])[]
   /** Why the newest report had no counts, or which selector has never matched. */
   readonly fault?: string | undefined
 }
+
+export const keyOfSelectors = ({ failed, all }: ErrorSelectors): string => `${failed} ${all}`
 
 /** A value of `Life.errors`, and since when it holds by the monotonic clock. */
 export interface Share {

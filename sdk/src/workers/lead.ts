@@ -89,6 +89,7 @@ export class Lead implements Tap {
 
   received({ assignment }: ServerFrame__Output): void {
     if (!assignment) return
+    if (this.#isNews('counted', assignment.counted)) this.#totals.restart()
     this.#orders = { assignment: { ...assignment, epoch: '0' } }
     this.#broadcast(this.#orders)
   }

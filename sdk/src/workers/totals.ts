@@ -26,6 +26,11 @@ export class Totals {
     })
   }
 
+  /** Call it when the selectors change, because a process's total goes on while nobody reads it. */
+  restart(): void {
+    this.#last.clear()
+  }
+
   forget(pid: number): void {
     this.#last.delete(pid)
   }

@@ -2,7 +2,14 @@
 
 import type { ProcessUsage } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { type ErrorReport, latestOf, rateOf, rateOfShare, reportOfShares } from '../../model/error-periods.js'
+import {
+  type ErrorReport,
+  keyOfSelectors,
+  latestOf,
+  rateOf,
+  rateOfShare,
+  reportOfShares,
+} from '../../model/error-periods.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { decodeRole, type RoleSpec, roleFileName } from '../../model/role.js'
@@ -190,11 +197,13 @@ export class RowMaker {
   }
 
   #errorReportOf(session: Session): ErrorReport | undefined {
-    const { life, requests } = session
-    if (!this.#specOf(session).errors)
-      return life?.shares && life.report.errors > 0 ? reportOfShares(life.shares, this.#now) : undefined
+    const [{ life }, { errors }] = [session, this.#specOf(session)]
+    if (!errors) return life?.shares && life.report.errors > 0 ? reportOfShares(life.shares, this.#now) : undefined
+    const selectors = keyOfSelectors(errors)
+    const requests = session.requests?.key === selectors ? session.requests : undefined
     return {
       kind: 'counts',
+      selectors,
       periods: (requests?.periods ?? []).map((one) => [
         this.#agoMs(one.fromMs),
         this.#agoMs(one.toMs),

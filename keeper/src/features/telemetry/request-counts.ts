@@ -2,7 +2,7 @@
 
 import type { MetricReading__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { latestOf, rateOf } from '../../model/error-periods.js'
+import { keyOfSelectors, latestOf, rateOf } from '../../model/error-periods.js'
 import type { ErrorSelectors } from '../../model/role.js'
 import type { Readings } from '../../model/samples.js'
 import { type RowRequests, workingSince } from '../../session/stream/row.js'
@@ -24,7 +24,7 @@ export interface Totals {
 }
 
 export function countRequests(session: Session, { selectors, readings, faults, at }: Totals): void {
-  const key = `${selectors.failed} ${selectors.all}`
+  const key = keyOfSelectors(selectors)
   if (session.requests?.key !== key) session.requests = { key, at, periods: [] }
   const { requests } = session
   const totalOf = (name: string): number => readings.find((one) => one.name === name)?.value ?? Number.NaN

@@ -98,6 +98,8 @@ interface Reference {
   readonly without: RequestCounts
   readonly usual: RequestCounts
   readonly isAfterOutage: boolean
+  /** An outage began in the last period, so its size is unknown. */
+  readonly isBeforeOutage: boolean
 }
 
 /** Chooses the requests with which those of the change are compared. */
@@ -109,6 +111,8 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
   const earlier = minus(whole, latest)
   const isAfterOutage = latest.all > 0 && isHigher(earlier, latest) && surprise(earlier, latest) >= G.certain
   const recent = isAfterOutage || surprise(latest, earlier) >= G.differs ? latest : whole
+  const last = sumOf(past.flat().filter(({ toMs }) => toMs > endMs - limits.errorPeriodMs))
+  const rest = minus(whole, last)
   // A canary may always have been worse than the others. Each process weighs as much here as it does with the change.
   const longest = processes.reduce((most, { changed = [] }) => Math.max(most, changed.length), 1)
   const own = sumOf(processes.map(({ first, changed = [] }) => scaled(usual(first), changed.length / longest)))
@@ -117,14 +121,15 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
     rateOf(own) > Math.max(WORSE_FACTOR * rateOf(others), rateOf(recent)) && surprise(own, others) >= G.differs
   return {
     without: isWorse ? own : recent,
-    usual: sumOf(past.map(usual)),
+    usual: isWorse ? own : sumOf(past.map(usual)),
     isAfterOutage,
+    isBeforeOutage: rateOf(last) > rateOf(problemLevel) && isHigher(last, rest) && surprise(last, rest) >= G.certain,
   }
 }
 
 export function testErrors(kind: ErrorReport['kind'], processes: readonly ProcessErrors[], nowMs: number): ErrorTest {
   const { steady, surprise, failuresMin } = rules[kind]
-  const { without, usual, isAfterOutage } = referenceOf(rules[kind], processes)
+  const { without, usual, isAfterOutage, isBeforeOutage } = referenceOf(rules[kind], processes)
   const lists = processes.flatMap(({ changed }) => (changed ? [changed] : []))
   const changed = sumOf(lists.flat())
   const latest = latestOf(lists.flat(), nowMs)
@@ -134,12 +139,15 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
   const exceeds = (reference: RequestCounts, test: typeof isHigher): boolean =>
     test(latest, reference) &&
     windows.some((one) => one.failed >= failuresMin && test(one, reference) && surprise(one, reference) >= G.certain)
-  if (exceeds(without, isHigher))
+  if (!isBeforeOutage && exceeds(without, isHigher))
     return { is: 'raised', without, changed: isHigher(changed, without) ? changed : latest }
   const isAbove: typeof isHigher = (a, b) => rateOf(a) > rateOf(b)
   // From one half on, no change could double the rate.
   const isUsual = !isHigher(latest, usual) && !isHigher(usual, latest) && rateOf(latest) < 1 / FACTOR
-  if (!isUsual && exceeds(problemLevel, isAbove)) return { is: 'high', without, changed: latest }
+  // The failures of an outage excuse no rise above the usual rate.
+  const isHigh =
+    exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, usual)) && exceeds(usual, isHigher))
+  if (!isUsual && isHigh) return { is: 'high', without, changed: latest }
   const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
   const isSuspect = mayBeHigh || (isHigher(latest, without) && surprise(latest, without) >= G.suspect)
   return isSuspect ? { is: 'suspect', without, changed: latest } : { is: 'fine', without, changed }

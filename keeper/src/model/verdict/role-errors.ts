@@ -42,7 +42,7 @@ export class RoleErrors {
     for (const one of witnesses) {
       const { path, instance, errorReport: report, count = 1 } = one
       if (!report) continue
-      const known = before.get(path)?.report.kind === report.kind ? before.get(path) : undefined
+      const known = isAlike(report, before.get(path)?.report) ? before.get(path) : undefined
       const periods = report.periods.map(([fromAgoMs, toAgoMs, failed, all]): ErrorPeriod => {
         return { fromMs: nowMs - fromAgoMs, toMs: nowMs - toAgoMs, failed: failed * count, all: all * count }
       })
@@ -66,9 +66,10 @@ export class RoleErrors {
   /** Undefined while no process that is well with the change reports errors. `step` is as in `Evidence`. */
   judge(step: number | undefined, nowMs: number): ErrorEvidence | undefined {
     const role = this.#role
-    const kind = [...this.#known.values()].find(({ changed }) => changed)?.report.kind
-    if (!kind) return undefined
-    const all = [...this.#known.values()].filter(({ report }) => report.kind === kind)
+    const judged = [...this.#known.values()].find(({ changed }) => changed)?.report
+    if (!judged) return undefined
+    const { kind } = judged
+    const all = [...this.#known.values()].filter(({ report }) => isAlike(judged, report))
     const well = all.filter(({ changed }) => changed)
     const test = testErrors(kind, all, nowMs)
     const reason = `errors are ${textOf(test.changed, kind)} with the change, ${textOf(test.without, kind)} without it`
@@ -104,6 +105,9 @@ export class RoleErrors {
     }
   }
 }
+
+const isAlike = (a: ErrorReport, b: ErrorReport | undefined): boolean =>
+  a.kind === b?.kind && a.selectors === b.selectors
 
 function textOf(counts: RequestCounts, kind: ErrorReport['kind']): string {
   const percent = counts.all > 0 ? `${Number((rateOf(counts) * 100).toFixed(2))} %` : 'unknown'

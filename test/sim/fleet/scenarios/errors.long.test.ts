@@ -78,6 +78,24 @@ describe.each([
     expect(await judge(2, 90_000)).toMatchObject(isProvable ? wentBack : { state: 'inconclusive' })
   })
 
+  test('that fails a twenty-fifth is not good right after an outage', async () => {
+    let isDown = false
+    const { fleet, judge } = await open(roleFile, (own) => (isDown ? 1 : own > 1 ? 0.04 : 0), { rate: 50 })
+    isDown = true
+    await fleet.pass(20_000)
+    isDown = false
+    await fleet.pass(10_000)
+    expect(await judge(2, 90_000)).toMatchObject(roleFile === STEPS ? wentBack : { state: 'inconclusive' })
+  })
+
+  test.each([6_000, 8_000, 13_000])('is not blamed for an outage that began %i ms before', async (beforeMs) => {
+    let isDown = false
+    const { fleet, judge } = await open(roleFile, () => Number(isDown))
+    isDown = true
+    await fleet.pass(beforeMs)
+    expect(await judge(2, 90_000)).toMatchObject({ state: 'inconclusive' })
+  })
+
   test('is good right after an outage if nothing fails', async () => {
     let isDown = false
     const { fleet, judge } = await open(roleFile, () => Number(isDown))
@@ -138,6 +156,14 @@ test('a canary that always failed more than the others is compared with itself',
 test('one failing process among many is a doubt, and no reason to go back', async () => {
   const { judge } = await open(ERRORS, (own, name) => Number(own > 1 && name === 'room-3'), { count: 8 })
   expect(await judge(2, 90_000)).toMatchObject({ state: 'inconclusive', cause: 'lone-failure', doubted: ['room-3'] })
+})
+
+test.each([0, 2_500])('a change that corrects its selector is not compared with the old counts, %i', async (ms) => {
+  const { fleet, verdictOn } = await open(ERRORS.replace('5..', '5xx'), () => 0.2)
+  await fleet.pass(ms)
+  const { revision } = await fleet.apply(version(2, ERRORS))
+  await fleet.pass(90_000)
+  expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
 })
 
 test('many errors without any earlier count are a doubt', async () => {
