@@ -46,7 +46,7 @@ function exec(role, args, env = {}) {
 async function runJob(name, script) {
   await apply({ [name]: { deploy: { command: ['bash', '-c', script], at: never } } })
   await shows(/scheduled/, 'ps', `shop/${name}`)
-  await site.keeper('restart', `shop/${name}`)
+  return await site.keeper('restart', `shop/${name}`)
 }
 
 describe.concurrent('the output of Python', () => {
@@ -70,7 +70,7 @@ describe.concurrent('work in the background', () => {
   const told = /left pid \d+ \(sleep\) in the background/
 
   test('fails a job', async () => {
-    await runJob('export', 'sleep 600 &')
+    expect(await runJob('export', 'sleep 600 &')).toMatchObject({ code: 5 })
     await shows(/failed .*left pid \d+ \(sleep\) in the background/, 'runs', 'shop/export')
     expect(site.pids('export-0')).toEqual([])
   })

@@ -239,7 +239,13 @@ export class Running {
     let late = 'it'
     this.#endStopTime()
     const isOwnSuccess = isSuccess && !wasKilled && !started.stop && !started.isRestSignalled
-    if (isOwnSuccess) await runsOn(tree, (ms) => sleep(this.#machine, ms))
+    if (isOwnSuccess && (await tree.find()).length > 0) {
+      // It must not count as running meanwhile.
+      this.delay = 'waits for what it has started'
+      this.#options.changed()
+      await runsOn(tree, (ms) => sleep(this.#machine, ms))
+      this.delay = ''
+    }
     if (isOwnSuccess && this.#killedFor) started.background = 'processes'
     if (this.#killedFor === undefined) {
       // If an earlier agent has sent them the stop signal, they get only SIGCONT.
