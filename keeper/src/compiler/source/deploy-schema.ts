@@ -10,6 +10,8 @@ import { doubt } from '../text/finding.js'
 import { at, type Json } from '../text/json.js'
 import { deploySlips } from './deploy-slips.js'
 
+const SET_BY_AGENT = 'CLUSTER|ROLE|INSTANCE|VERSION|LABELS|ADDRESSES|PROCESS|ENDPOINTS|CACERT|TLS_SERVER_NAME|TOKEN'
+
 const object = (description: string, properties: object, more?: object): object => ({
   type: 'object',
   description,
@@ -120,8 +122,8 @@ export const deployProperties = {
       }),
       env: map(
         'Environment variables. A value may name secrets, as in a config; a rotation then restarts the processes. ' +
-          '`LD_*` and `NODE_OPTIONS` are refused.',
-        '^(?!LD_|NODE_OPTIONS$)[A-Za-z_]\\w*$',
+          '`LD_*` and `NODE_OPTIONS` are refused, and so are the identity and the connection that the agent sets, such as `KEEPER_ENDPOINTS`.',
+        `^(?!LD_|NODE_OPTIONS$|KEEPER_(?:${SET_BY_AGENT})$)[A-Za-z_]\\w*$`,
         argument,
         500,
       ),
