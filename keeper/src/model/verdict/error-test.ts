@@ -112,7 +112,7 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
   const isAfterOutage = latest.all > 0 && isHigher(earlier, latest) && surprise(earlier, latest) >= G.certain
   const recent = isAfterOutage || surprise(latest, earlier) >= G.differs ? latest : whole
   const last = sumOf(past.flat().filter(({ toMs }) => toMs > endMs - limits.errorPeriodMs))
-  const rest = minus(whole, last)
+  const rest = minus(latest, last)
   // A canary may always have been worse than the others. Each process weighs as much here as it does with the change.
   const longest = processes.reduce((most, { changed = [] }) => Math.max(most, changed.length), 1)
   const own = sumOf(processes.map(({ first, changed = [] }) => scaled(usual(first), changed.length / longest)))
