@@ -86,7 +86,7 @@ export class FirstVersion {
       const reason = oldDataReason(store)
       throw reason ? new KeeperError('E_UNAVAILABLE', reason, {}, { cause: thrown }) : thrown
     }
-    const version = isOnlyMember() ? CLUSTER_VERSION : previousRelease.clusterVersion
-    if (!this.#isReached) await propose({ kind: 'clusterVersion', version })
+    if (!this.#isReached) await propose({ kind: 'clusterVersion', version: previousRelease.clusterVersion })
+    if (isOnlyMember()) await propose({ kind: 'clusterVersion', version: CLUSTER_VERSION })
   }
 }
