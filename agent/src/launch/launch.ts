@@ -11,6 +11,7 @@ import { withSecrets } from '../secrets/env-secrets.js'
 import { SECRETS_MARK } from '../secrets/mask.js'
 import type { Launch } from '../state/saved-state.js'
 import { type PortNumbers, portNamed } from './ports.js'
+import { loadsCode, type SET_BY_AGENT } from './variables.js'
 
 /** Whether the agent keeps a session on the program's behalf (proxy.ts). It does until the program joins by itself. */
 export const needsProxy = ({ program: { up, render, pprof }, startsInSlot }: Order): boolean =>
@@ -96,11 +97,23 @@ const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
 export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.ProcessEnv {
   const { order, user, ports, marker, token, stateDir } = launch
   const own = Object.entries(order.program.env ?? {}).filter(([name]) => name !== SECRETS_MARK)
-  // The loader and Node run code that `LD_*` and NODE_OPTIONS name. `\W` refuses a name that is no identifier.
-  const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
+  const refused = own.find(([name]) => loadsCode(name) || /\W/.test(name))
   if (refused) throw new Error(`deploy.env may not set ${refused[0]}`)
   const { cluster, role, instance, version, labels, addresses } = identityOf(host, launch)
   const { endpoints, tls } = host.connection
+  const fixed: Record<(typeof SET_BY_AGENT)[number], string | undefined> = {
+    KEEPER_PROCESS: marker,
+    KEEPER_CLUSTER: cluster,
+    KEEPER_ROLE: role,
+    KEEPER_INSTANCE: instance,
+    KEEPER_VERSION: version,
+    KEEPER_LABELS: pairs(labels),
+    KEEPER_ADDRESSES: pairs(addresses),
+    KEEPER_ENDPOINTS: endpoints.join(','),
+    KEEPER_CACERT: tls?.ca && resolve(tls.ca),
+    KEEPER_TLS_SERVER_NAME: tls?.serverName,
+    KEEPER_TOKEN: token,
+  }
   return {
     ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
     ...(tls && !tls.ca && { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS }),
@@ -118,18 +131,8 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
       Object.entries(ports).map(([name, port]) => [`KEEPER_PORT_${name.toUpperCase()}`, `${port}`]),
     ),
     ...(launch.data && { KEEPER_DATA_DIR: launch.data }),
-    KEEPER_PROCESS: marker,
-    KEEPER_CLUSTER: cluster,
-    KEEPER_ROLE: role,
-    KEEPER_INSTANCE: instance,
-    KEEPER_VERSION: version,
-    KEEPER_LABELS: pairs(labels),
-    KEEPER_ADDRESSES: pairs(addresses),
-    KEEPER_ENDPOINTS: endpoints.join(','),
-    KEEPER_CACERT: tls?.ca && resolve(tls.ca),
-    KEEPER_TLS_SERVER_NAME: tls?.serverName,
+    ...fixed,
     // Without a CA file the agent trusts what Node trusts, and so must its processes.
     ...(tls && !tls.ca && { KEEPER_TLS: 'on' }),
-    KEEPER_TOKEN: token,
   }
 }

@@ -48,8 +48,8 @@ test('a deploy with units, ranges and a schedule is taken', () => {
 
 test.each([
   [{ command: 'room --fast' }, '/deploy/command'],
-  [{ env: { LD_PRELOAD: 'x.so' } }, '/deploy/env/LD_PRELOAD'],
-  [{ env: { KEEPER_ENDPOINTS: 'proxy:7400' } }, '/deploy/env/KEEPER_ENDPOINTS'],
+  [{ env: { LD_PRELOAD: 'x.so' } }, 'LD_PRELOAD can load other code'],
+  [{ env: { KEEPER_ENDPOINTS: 'proxy:7400' } }, 'the agent sets KEEPER_ENDPOINTS itself'],
   [{ env: { NODE_OPTIONS: '--inspect' } }, '/deploy/env/NODE_OPTIONS'],
   [{ command: ['room', '${secret:redis}'] }, 'put it into deploy.env'],
   [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 characters'],

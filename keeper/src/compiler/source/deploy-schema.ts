@@ -1,5 +1,5 @@
 import type { Artefact, Program } from '@keeper/agent'
-import { ownFileAdvice, rangeOf, sharedPathsOf } from '@keeper/agent/programs'
+import { loadsCode, ownFileAdvice, rangeOf, SET_BY_AGENT, sharedPathsOf } from '@keeper/agent/programs'
 import { plainJson } from '@keeper/proto/wire'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
@@ -9,8 +9,6 @@ import type { SchemaFault } from '../schema/messages.js'
 import { doubt } from '../text/finding.js'
 import { at, type Json } from '../text/json.js'
 import { deploySlips } from './deploy-slips.js'
-
-const SET_BY_AGENT = 'CLUSTER|ROLE|INSTANCE|VERSION|LABELS|ADDRESSES|PROCESS|ENDPOINTS|CACERT|TLS_SERVER_NAME|TOKEN'
 
 const object = (description: string, properties: object, more?: object): object => ({
   type: 'object',
@@ -123,7 +121,7 @@ export const deployProperties = {
       env: map(
         'Environment variables. A value may name secrets, as in a config; a rotation then restarts the processes. ' +
           '`LD_*` and `NODE_OPTIONS` are refused, and so are the identity and the connection that the agent sets, such as `KEEPER_ENDPOINTS`.',
-        `^(?!LD_|NODE_OPTIONS$|KEEPER_(?:${SET_BY_AGENT})$)[A-Za-z_]\\w*$`,
+        '^[A-Za-z_]\\w*$',
         argument,
         500,
       ),
@@ -242,6 +240,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   }
   const refuse = (pointer: string, message: string): void => void faults.push(faultAt(pointer, message))
   const {
+    env = {},
     ports = {},
     up,
     metrics,
@@ -257,6 +256,14 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     if (pointer === '/artefact/from') refuse(pointer, 'a secret is not allowed in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login' && !pointer.startsWith('/env/'))
       refuse(pointer, 'a secret is not allowed here: put it into deploy.env, or into a config that the process reads')
+  for (const variable of Object.keys(env))
+    if (loadsCode(variable))
+      refuse(
+        `/env/${variable}`,
+        `${variable} can load other code, so an agent does not set it: put it into a start script`,
+      )
+    else if (SET_BY_AGENT.some((one) => one === variable))
+      refuse(`/env/${variable}`, `the agent sets ${variable} itself: remove it`)
   for (const [key, message] of loginFaults((deploy as Partial<Program>).artefact)) refuse(`/artefact/${key}`, message)
   for (const fault of deploySlips(deploy as Partial<Program>).map((slip) => faultAt(...slip)))
     faults.push({ ...fault, ...doubt('slip', fault) })
