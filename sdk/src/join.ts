@@ -168,7 +168,7 @@ function identityDeps(options: ResolvedOptions, runtime: Runtime) {
     resumed,
     yields: () => options.program?.yields?.() === true,
     isCompanion: options.program?.isCompanion === true,
-    writesFiles: options.program !== undefined,
+    isSupervisor: options.program !== undefined,
     confirmed: () => options.program?.confirmed?.(),
   }
 }

@@ -154,6 +154,9 @@ export const limits = {
   metricWaitMs: 1_000,
   /** The interval between the totals of a role's `errors`. */
   countEveryMs: 5_000,
+  /** In so many of those intervals, a scrape is repeated so often, to see whether workers share their counters. */
+  rereadRounds: 3,
+  rereads: 10,
   /** A heartbeat that comes after this share of either interval is in time for its report. */
   earlyReportShare: 0.9,
   /** The timeout for the text of the program's Prometheus metrics. */

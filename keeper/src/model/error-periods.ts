@@ -22,7 +22,7 @@ export interface ErrorReport {
   readonly selectors?: string
   /** The oldest first, and short because rows are many. The times are ages. */
   readonly periods: readonly (readonly [fromAgoMs: number, toAgoMs: number, failed: number, all: number])[]
-  /** Why the newest report had no counts, or which selector has never matched. */
+  /** Why the newest report had no counts. */
   readonly fault?: string | undefined
 }
 
@@ -72,3 +72,13 @@ export const rateOf = ({ failed, all }: RequestCounts): number => (all > 0 ? fai
 /** The requests of the periods that ended in the `errorLatestMs` up to `untilMs`. */
 export const latestOf = (periods: readonly ErrorPeriod[], untilMs: number): RequestCounts =>
   sumOf(periods.filter(({ toMs }) => toMs > untilMs - limits.errorLatestMs))
+
+/** True for requests whose failures are no problem. */
+export const isCalm = (counts: RequestCounts): boolean =>
+  counts.all > 0 && rateOf(counts) <= limits.problemErrorsPercent / 100
+
+/** Keeps the periods of the window, and the last calm ones, which say what is usual however long an outage lasts. */
+export function withPeriod(periods: readonly ErrorPeriod[], period: ErrorPeriod): ErrorPeriod[] {
+  const calm = periods.filter(isCalm).slice(-limits.errorLatestMs / limits.errorPeriodMs)
+  return [...periods.filter((one) => one.toMs > period.toMs - limits.errorWindowMs || calm.includes(one)), period]
+}

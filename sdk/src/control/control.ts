@@ -8,6 +8,7 @@ import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { Metrics, type Reading } from '../telemetry/metrics.js'
 import { type CaptureProfile, Profiler } from '../telemetry/profiler.js'
+import { rereading } from '../telemetry/rereading.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
 import { Selections } from '../telemetry/selections.js'
 import { OwnAdvert } from './advert.js'
@@ -27,6 +28,8 @@ export interface ControlDeps
     Pick<LifecycleDeps, 'lease' | 'starting' | 'rememberedPolicy' | 'resumedSlot'> {
   readonly calls: Calls
   readonly scope: HandlerScope
+  /** True for an agent or `keeper exec`, which scrape the metrics of a program. */
+  readonly isSupervisor?: boolean
   /** Samples the process's resource usage; absent in a simulation. */
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Called when `isHolding` may have changed. */
@@ -80,10 +83,12 @@ export class Control {
     this.selections = new Selections(runtime)
     this.shares = new Shares(runtime, () => this.#reportLifecycleSoon())
     this.advert = new OwnAdvert({ runtime, isLive: () => this.#live, report: () => this.#reportLifecycleSoon() })
+    const totals = async (): Promise<Record<string, Reading>> =>
+      this.#isWorking ? this.selections.read('counted') : {}
     this.sampler = new Sampler({
       runtime,
       metrics: { read: () => this.#readMetrics() },
-      totals: async () => (this.#isWorking ? this.selections.read('counted') : {}),
+      totals: deps.isSupervisor ? rereading(totals) : totals,
       takeUsage: deps.takeUsage,
       countGoroutines: deps.captureProfile?.countGoroutines,
       send: (frame) => deps.send(frame),

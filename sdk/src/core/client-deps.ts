@@ -59,7 +59,7 @@ export interface ClientDeps
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
   /** True for an agent or `keeper exec`, which write values to the files of a program. */
-  readonly writesFiles?: boolean
+  readonly isSupervisor?: boolean
   /** As `Hello.yields`. */
   yields?(): boolean
   /** Something that the last-good file keeps has changed. */

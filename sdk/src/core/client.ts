@@ -268,7 +268,7 @@ export class Client {
     const { subscriptions, held } = this.#subscriptions.takeAll()
     return {
       protocol: 1,
-      features: this.#deps.writesFiles ? FEATURES | TAKES_SPELLINGS : FEATURES,
+      features: this.#deps.isSupervisor ? FEATURES | TAKES_SPELLINGS : FEATURES,
       sdk,
       identity,
       namespace,

@@ -81,7 +81,7 @@ export class Lead implements Tap {
     if (acks) return { acks: { acks: (acks.acks ?? []).map((ack) => this.#mergedAck(ack)) } }
     if (life) return { life: this.#mergedLife() }
     // What `keeper exec` scrapes would count a second time.
-    if (telemetry?.totals && this.#deps.writesFiles) return this.#totals.isEmpty ? frame : undefined
+    if (telemetry?.totals && this.#deps.isSupervisor) return this.#totals.isEmpty ? frame : undefined
     if (telemetry?.totals) return void this.#count(process.pid, telemetry.totals)
     if (telemetry) return void this.#gather(telemetry.list ?? [])
     return leave && this.#peers.size > 0 && this.#canBeResumed ? undefined : frame
@@ -96,7 +96,7 @@ export class Lead implements Tap {
 
   /** A slot, a lock and the session of `keeper exec` must end with the process that has them. */
   get #canBeResumed(): boolean {
-    return !this.client.control.isHolding && !this.#deps.writesFiles
+    return !this.client.control.isHolding && !this.#deps.isSupervisor
   }
 
   #take(pid: number, send: Send<ToWorker>, { report, telemetry, leaves }: ToLead): void {
@@ -168,7 +168,7 @@ export class Lead implements Tap {
   #merged(own: HeldConfig): HeldConfig {
     const { name = '' } = own
     const { held, removed } = this.client.configs.entry(name) ?? {}
-    const hash = held && this.#deps.writesFiles ? bareHashOf(held) : own.hash
+    const hash = held && this.#deps.isSupervisor ? bareHashOf(held) : own.hash
     const live = [...this.#peers].flatMap(([pid, { send, report }]) => {
       const configs = send ? report.configs.filter((one) => one.name === name) : [{ name, offered: '' }]
       return configs.map((one) => ({ ...one, who: `worker ${pid}` }))
@@ -224,10 +224,10 @@ export class Lead implements Tap {
     this.#broadcast({ event: 'sample' })
     this.#deps.runtime.setTimer(limits.workerAnswerMs, () => {
       // `keeper exec` measures the whole tree of processes itself.
-      const measured = this.#deps.writesFiles ? { cpu: 0, rssBytes: 0 } : {}
+      const measured = this.#deps.isSupervisor ? { cpu: 0, rssBytes: 0 } : {}
       const ofWorkers = this.#samples.splice(0).map((sample) => ({ ...sample, ...measured }))
       // It also scrapes the series that a registry gives.
-      const given = this.#deps.writesFiles
+      const given = this.#deps.isSupervisor
         ? ofWorkers.flatMap(({ readings = [] }) => readings.map(({ name }) => name))
         : []
       const ofLead = own.map((one) => ({

@@ -1,18 +1,11 @@
 /** Turns the totals that a process reports for its role's `errors` into the requests of each period. */
 
 import type { MetricReading__Output } from '@keeper/proto'
-import { limits } from '../../base/limits.js'
-import { keyOfSelectors, latestOf, rateOf } from '../../model/error-periods.js'
+import { keyOfSelectors, latestOf, rateOf, withPeriod } from '../../model/error-periods.js'
 import type { ErrorSelectors } from '../../model/role.js'
 import type { Readings } from '../../model/samples.js'
 import { type RowRequests, workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'
-
-/** Workers that answer in turn make a counter jump both ways, so the rises after a fall are no evidence either. */
-const DOUBTED_REPORTS = 3
-
-const WENT_DOWN =
-  'a counter went down. If the program has workers, let them share their metrics, as by a multiprocess mode'
 
 export interface Totals {
   readonly selectors: ErrorSelectors
@@ -33,18 +26,14 @@ export function countRequests(session: Session, { selectors, readings, faults, a
     requests.fault = faults.get(selectors.all) ?? faults.get(selectors.failed) ?? 'a counter is NaN or infinite'
     return
   }
-  const { last = { ...totals, at, doubts: 0 } } = requests
-  const hasFallen = totals.failed < last.failed || totals.all < last.all
-  requests.last = { ...totals, at, doubts: hasFallen ? DOUBTED_REPORTS : Math.max(0, last.doubts - 1) }
-  const isDoubted = hasFallen || last.doubts > 0
-  const unmatched = totals.all === 0 ? selectors.all : totals.failed === 0 ? selectors.failed : undefined
-  requests.fault = isDoubted ? WENT_DOWN : unmatched && `no request has matched ${unmatched} yet`
-  if (isDoubted || last.at === at || (workingSince(session) ?? at) > last.at) return
+  const { last } = requests
+  requests.last = { ...totals, at }
+  requests.fault = last && (totals.failed < last.failed || totals.all < last.all) ? 'a counter went down' : undefined
+  if (!last || requests.fault || last.at === at || (workingSince(session) ?? at) > last.at) return
   const failed = totals.failed - last.failed
   // Two counters are not read at one moment.
   const period = { fromMs: last.at, toMs: at, failed, all: Math.max(failed, totals.all - last.all) }
-  const kept = requests.periods.filter(({ toMs }) => toMs > at - limits.errorWindowMs)
-  requests.periods = [...kept.slice(-limits.errorWindowMs / limits.errorPeriodMs), period]
+  requests.periods = withPeriod(requests.periods, period)
   requests.at = at
 }
 

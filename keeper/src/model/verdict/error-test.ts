@@ -1,7 +1,15 @@
 /** Decides whether a change has raised a role's error rate. Pure. README.md has the reasons. */
 
 import { limits } from '../../base/limits.js'
-import { type ErrorPeriod, type ErrorReport, latestOf, type RequestCounts, rateOf, sumOf } from '../error-periods.js'
+import {
+  type ErrorPeriod,
+  type ErrorReport,
+  isCalm,
+  latestOf,
+  type RequestCounts,
+  rateOf,
+  sumOf,
+} from '../error-periods.js'
 
 /** The periods of one process, the oldest first. */
 export interface ProcessErrors {
@@ -97,6 +105,8 @@ const minus = (a: RequestCounts, b: RequestCounts): RequestCounts => ({
 interface Reference {
   readonly without: RequestCounts
   readonly usual: RequestCounts
+  /** What is usual without an outage. */
+  readonly calm: RequestCounts
   readonly isAfterOutage: boolean
   /** An outage began in the last period, so its size is unknown. */
   readonly isBeforeOutage: boolean
@@ -122,6 +132,7 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
   return {
     without: isWorse ? own : recent,
     usual: isWorse ? own : sumOf(past.map(usual)),
+    calm: isWorse ? own : sumOf(processes.map(({ without }) => usual(without.filter(isCalm)))),
     isAfterOutage,
     isBeforeOutage: rateOf(last) > rateOf(problemLevel) && isHigher(last, rest) && surprise(last, rest) >= G.certain,
   }
@@ -129,7 +140,7 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
 
 export function testErrors(kind: ErrorReport['kind'], processes: readonly ProcessErrors[], nowMs: number): ErrorTest {
   const { steady, surprise, failuresMin } = rules[kind]
-  const { without, usual, isAfterOutage, isBeforeOutage } = referenceOf(rules[kind], processes)
+  const { without, usual, calm, isAfterOutage, isBeforeOutage } = referenceOf(rules[kind], processes)
   const lists = processes.flatMap(({ changed }) => (changed ? [changed] : []))
   const changed = sumOf(lists.flat())
   const latest = latestOf(lists.flat(), nowMs)
@@ -146,7 +157,7 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
   const isUsual = !isHigher(latest, usual) && !isHigher(usual, latest) && rateOf(latest) < 1 / FACTOR
   // The failures of an outage excuse no rise above the usual rate.
   const isHigh =
-    exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, usual)) && exceeds(usual, isHigher))
+    exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, calm)) && exceeds(calm, isHigher))
   if (!isUsual && isHigh) return { is: 'high', without, changed: latest }
   const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
   const isSuspect = mayBeHigh || (isHigher(latest, without) && surprise(latest, without) >= G.suspect)

@@ -76,8 +76,8 @@ export interface RowRequests {
   readonly key: string
   /** When the first report by these selectors arrived, or the last that gave a period. */
   at: number
-  /** The last totals, and how many further reports must pass before they are believed. */
-  last?: RequestCounts & { readonly at: number; readonly doubts: number }
+  /** The last totals. */
+  last?: RequestCounts & { readonly at: number }
   /** The oldest first. */
   periods: readonly ErrorPeriod[]
   /** As `ErrorReport.fault`. */
