@@ -38,7 +38,10 @@ beforeAll(async () => {
   const [sources, srv] = [join(import.meta.dirname, 'counted'), join(site.folder, 'srv')]
   await Promise.all([
     cp(sources, srv, { recursive: true }),
-    cp(await pythonWith('prometheus-client'), join(srv, 'python'), { recursive: true, verbatimSymlinks: true }),
+    cp(await pythonWith('prometheus-client', 'gunicorn'), join(srv, 'python'), {
+      recursive: true,
+      verbatimSymlinks: true,
+    }),
     go(['build', '-o', join(srv, 'web'), join(sources, 'main.go')], join(sources, '../../../sdk/go/keeperprom')),
     site.startAgent('h1'),
   ])
@@ -121,8 +124,28 @@ describe.concurrent('`--wait`', () => {
     const { code, stdout, stderr } = await apply('good', filesOf(1e6, { rollout: { watch: '1s' } }), '--wait')
     expect(code, stderr).toBe(0)
     expect(stdout).toMatch(/errors are 0 % \(0 of \d{3,}\) with the change, 0 % \(0 of \d+\) without it/)
-    expect(stdout).toContain('no request has matched http_requests_total{status=~"5.."} yet')
     expect(await site.keeper('restart', 'good/web')).toMatchObject({ code: 0 })
+  })
+
+  test.for([
+    [
+      'misspelled',
+      { ...programs.python, errors: { ...programs.python.errors, failed: 'http_requests_total{status="5xx"}' } },
+      'no series of http_requests_total has status="5xx": write status=~"5.."',
+    ],
+    [
+      'unshared',
+      {
+        ...programs.python,
+        command: ['python/bin/python', '-m', 'gunicorn', '-w4', '-b127.0.0.1:{ports.http}', 'wsgi'],
+      },
+      'its workers answer with different counters',
+    ],
+  ])('does not pass a failing release: %s', async ([cluster, program, why], { expect, onTestFinished }) => {
+    const { filesOf } = await deploy(cluster, program, 1, onTestFinished)
+    const { code, stderr } = await apply(cluster, filesOf(10, { rollout: { watch: '1s' } }), '--wait')
+    expect(code, stderr).toBe(6)
+    expect(stderr).toContain(why)
   })
 
   test('fails for a config without steps under `keeper exec`', async ({ expect, onTestFinished }) => {

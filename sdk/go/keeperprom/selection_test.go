@@ -20,6 +20,8 @@ func TestSelectors(t *testing.T) {
 	seconds := promauto.With(registry).NewHistogramVec(prometheus.HistogramOpts{Name: "seconds", Buckets: []float64{1}}, labels)
 	promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{Name: "open"}, labels).WithLabelValues("500").Set(7)
 	promauto.With(registry).NewCounterVec(prometheus.CounterOpts{Name: "unused_total"}, labels)
+	promauto.With(registry).NewCounterVec(prometheus.CounterOpts{Name: "jobs_total"}, labels).WithLabelValues("ok").Inc()
+	promauto.With(registry).NewCounterVec(prometheus.CounterOpts{Name: "classes_total"}, labels).WithLabelValues("2xx").Inc()
 	serve := func() {
 		for _, code := range []string{"200", "500", "503", "1500"} {
 			requests.WithLabelValues(code).Inc()
@@ -39,6 +41,11 @@ func TestSelectors(t *testing.T) {
 		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "5..", IsNegated: true}), 4, ""},
 		{selectorOf("seconds_count", failed), 2, ""},
 		{selectorOf("unused_total", failed), 0, ""},
+		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "502"}), 0, ""},
+		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "5xx"}), 0, `has code="5xx": write code=~"5.."`},
+		{selectorOf("seconds_count", &pb.LabelMatcher{Label: "code", Value: "5*", IsRegex: true}), 0, `has code=~"5*"`},
+		{selectorOf("jobs_total", failed), 0, "correct the value"},
+		{selectorOf("classes_total", failed), 0, ""},
 		{selectorOf("seconds"), 0, "write seconds_count"},
 		{selectorOf("open"), 0, "is a gauge"},
 		{selectorOf("request_total"), 0, "no metric request_total"},

@@ -10,6 +10,24 @@ import { type PromValue, SeriesHistory } from './series.js'
 
 const bucketBound = labelPattern('le')
 
+const [FIRST_STATUS, LAST_STATUS] = [100, 511]
+
+/** A label with one HTTP status can get any other of that form, so a selector may name one that has no series yet. */
+const STATUSES = [
+  {
+    form: /^[1-5]\d\d$/,
+    values: Array.from({ length: LAST_STATUS - FIRST_STATUS + 1 }, (_, at) => String(FIRST_STATUS + at)),
+  },
+  { form: /^[1-5]xx$/, values: ['1xx', '2xx', '3xx', '4xx', '5xx'] },
+] as const
+
+function unmatchedText(metric: string, { label, isRegex, value }: LabelMatcher__Output, isStatus: boolean): string {
+  const advice = isStatus
+    ? `write ${label}=~"5.." for the failures of a server`
+    : 'correct the value, create its series at the start, or exclude the other values by != or !~'
+  return `no series of ${metric} has ${label}${isRegex ? '=~' : '='}${JSON.stringify(value)}: ${advice}`
+}
+
 export class Selection {
   readonly text: string
   readonly #selector: MetricSelector__Output
@@ -45,18 +63,24 @@ export class Selection {
   #select(metrics: MetricsByName, nowMs: number): Metric {
     const { metric, matchers } = this.#selector
     const { type, series: all } = metrics(metric)
-    let series = all
-    for (const matcher of matchers) {
-      const pattern = labelPattern(matcher.label)
-      // A misspelled label would otherwise count no failure, for ever.
-      if (all[0] && !all.some(({ labels }) => pattern.test(labels)))
-        throw new Error(`${metric} has no label ${matcher.label}, only: ${labelNamesOf(all[0]).join(', ') || 'none'}`)
-      const values = series.map(({ labels }) => pattern.exec(labels)?.[2] ?? '')
-      const matching = new Set(this.#matching(matcher, [...new Set(values)], nowMs))
-      series = series.filter((_, at) => matching.has(values[at] ?? '') !== matcher.isNegated)
+    let selected = all.map(() => true)
+    for (const matcher of all[0] ? matchers : []) {
+      const { label, isNegated } = matcher
+      const pattern = labelPattern(label)
+      const values = all.map(({ labels }) => pattern.exec(labels)?.[2])
+      // A misspelled label or value would otherwise count no failure, for ever.
+      if (all[0] && values.every((one) => one === undefined))
+        throw new Error(`${metric} has no label ${label}, only: ${labelNamesOf(all[0]).join(', ') || 'none'}`)
+      const seen = [...new Set(values)].map((one) => one ?? '')
+      const statuses = STATUSES.find(({ form }) => seen.some((one) => form.test(one)))?.values ?? []
+      const matching = new Set(this.#matching(matcher, [...seen, ...statuses], nowMs))
+      // A histogram without observations proves nothing anyway.
+      if (matching.size === 0 && !isNegated && type !== 'histogram')
+        throw new Error(unmatchedText(metric, matcher, statuses.length > 0))
+      selected = values.map((one = '', at) => selected[at] === true && matching.has(one) !== isNegated)
     }
     this.#timeouts = 0
-    return { type, series }
+    return { type, series: all.filter((_, at) => selected[at]) }
   }
 
   #matching(matcher: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {

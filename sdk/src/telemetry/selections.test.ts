@@ -44,7 +44,8 @@ describe('a total', () => {
   test.each([
     [[], 1_024],
     [[['status', '=~', '5..']], 20],
-    [[['status', '=~', '5']], 0],
+    [[['status', '=', '503']], 0],
+    [[['path', '!~', '.*']], 0],
     [[['status', '!~', '2..|404']], 20],
     [
       [
@@ -59,6 +60,10 @@ describe('a total', () => {
     expect(await total(TEXT.replaceAll('\n', '\r\n'), 'req_total', ...matchers)).toEqual({ value })
   })
 
+  test.each(['200', '2xx'])('of failures is 0 while all requests have the status %s', async (status) => {
+    expect(await total(`req_total{code="${status}"} 9`, 'req_total', ['code', '=~', '5..'])).toEqual({ value: 0 })
+  })
+
   test.each(['req', 'req_total'])('is read from OpenMetrics as %s', async (name) => {
     expect(await total(OPEN_METRICS, name, ['status', '=', '500'])).toEqual({ value: 20 })
   })
@@ -67,6 +72,11 @@ describe('a total', () => {
     ['a missing metric', TEXT, 'requests_total', [], 'no metric requests_total'],
     ['a misspelled label', TEXT, 'req_total', [['code', '=', '500']], 'no label code, only: path, status'],
     ['the end of a label’s name', TEXT, 'req_total', [['tus', '=', '500']], 'no label tus'],
+    ['a misspelled value', TEXT, 'req_total', [['path', '=', '/b']], 'has path="/b": correct the value'],
+    ['a class of statuses', TEXT, 'req_total', [['status', '=', '5xx']], 'has status="5xx": write status=~"5.."'],
+    ['a status among classes', 'req_total{status="2xx"} 1', 'req_total', [['status', '=', '500']], 'write status=~'],
+    ['the beginning of a status', TEXT, 'req_total', [['status', '=~', '5']], 'has status=~"5"'],
+    ['a wildcard of a shell', TEXT, 'req_total', [['status', '=~', '5*']], 'has status=~"5*"'],
     ['a gauge', TEXT, 'open', [], 'open is a gauge, not a counter'],
     ['a line without a number', 'req_total{a="b"}\n', 'req_total', [], 'not in Prometheus'],
     ['a line that is cut', 'req_total{a="b', 'req_total', [], 'not in Prometheus'],
@@ -93,7 +103,7 @@ describe('a total', () => {
       const registry = new Registry()
       const counter = new Counter({ name: 'req_total', help: word(), labelNames: ['a', 'b'], registers: [registry] })
       const words = [word(), word(), word()]
-      for (let at = 0; at < 8; at++) counter.inc({ a: words[below(3)], b: words[below(3)] }, below(100))
+      for (let at = 0; at < 8; at++) counter.inc({ a: words[below(3)], b: words[at % 3] }, below(100))
       const wanted = (await counter.get()).values.filter(({ labels }) => labels.b === words[0])
       const value = wanted.reduce((sum, one) => sum + one.value, 0)
       expect(await total(await registry.metrics(), 'req_total', ['b', '=', words[0]])).toEqual({ value })
@@ -135,6 +145,8 @@ describe.each([Registry.PROMETHEUS_CONTENT_TYPE, Registry.OPENMETRICS_CONTENT_TY
       ],
     })
     expect(await select('sampled', registry, 'open', ['route', '=', 'a'])()).toEqual({ value: 7 })
-    expect(await select('sampled', registry, 'open', ['route', '=', 'b'])()).toEqual({ fault: 'it matches no series' })
+    expect(await select('sampled', registry, 'open', ['route', '=', 'b'])()).toEqual({
+      fault: expect.stringContaining('no series of open has route="b"'),
+    })
   })
 })

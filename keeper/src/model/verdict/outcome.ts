@@ -142,8 +142,9 @@ export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Base
   const having = (verdict: MetricVerdict): Facts['expected'] =>
     expected.filter((metric) => metricVerdictSince(metric, baseline) === verdict)
   const missing = having('missing')
-  // A metric that was missing before the change, too, proves nothing for it or against it.
-  const failed = [...having('unmet'), ...missing.filter(({ metric }) => !baseline || baseline.has(metric))]
+  // A metric that was missing before the change too, or whose selector has a fault, proves nothing against it.
+  const lost = missing.filter(({ metric, fault }) => !baseline || (baseline.has(metric) && !fault))
+  const failed = [...having('unmet'), ...lost]
   if (failed.length > 0) return { cause: 'failed', reason: failed.map(metricText).join('; ') }
   if (missing.length > 0) return { cause: 'no-evidence', reason: missing.map(metricText).join('; '), isDoubt: true }
   const pending = having('pending').map(({ metric }) => metric)

@@ -11,6 +11,7 @@ async function open(roleFile, shareOf, { count = 3, rate = 20 } = {}) {
   const { time } = fleet.keepers
   const rooms = fleet.add(count)
   const world = { textOf: (text) => text }
+  for (const room of rooms) room.usage = () => ({ cores: 0.1, rssBytes: 1e8, lagMs: 1 })
   for (const room of rooms)
     room.onJoin = (keeper) => {
       const totals = { at: time.now, failed: 0, all: 0 }
@@ -78,13 +79,17 @@ describe.each([
     expect(await judge(2, 90_000)).toMatchObject(isProvable ? wentBack : { state: 'inconclusive' })
   })
 
-  test('that fails a twenty-fifth is not good right after an outage', async () => {
+  test.each([
+    [20_000, 10_000],
+    [100_000, 10_000],
+    [300_000, 0],
+  ])('that fails a twenty-fifth is not good after an outage of %i ms and %i more', async (downMs, afterMs) => {
     let isDown = false
     const { fleet, judge } = await open(roleFile, (own) => (isDown ? 1 : own > 1 ? 0.04 : 0), { rate: 50 })
     isDown = true
-    await fleet.pass(20_000)
+    await fleet.pass(downMs)
     isDown = false
-    await fleet.pass(10_000)
+    await fleet.pass(afterMs)
     expect(await judge(2, 90_000)).toMatchObject(roleFile === STEPS ? wentBack : { state: 'inconclusive' })
   })
 
@@ -103,6 +108,14 @@ describe.each([
     await fleet.pass(40_000)
     isDown = false
     expect(await judge(2, 120_000)).toMatchObject({ state: 'good' })
+  })
+
+  test('that ends a long outage is good with the errors that were usual before', async () => {
+    let isDown = false
+    const { fleet, judge } = await open(roleFile, (own) => (isDown && own === 1 ? 0.4 : 0.02), { rate: 50 })
+    isDown = true
+    await fleet.pass(300_000)
+    expect(await judge(2, 150_000)).toMatchObject({ state: 'good' })
   })
 
   test('stays after a burst in all processes', async () => {
@@ -159,11 +172,21 @@ test('one failing process among many is a doubt, and no reason to go back', asyn
 })
 
 test.each([0, 2_500])('a change that corrects its selector is not compared with the old counts, %i', async (ms) => {
-  const { fleet, verdictOn } = await open(ERRORS.replace('5..', '5xx'), () => 0.2)
+  const { fleet, verdictOn } = await open(ERRORS.replace('5..', '503'), () => 0.2)
   await fleet.pass(ms)
   const { revision } = await fleet.apply(version(2, ERRORS))
   await fleet.pass(90_000)
   expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+})
+
+test('a counter of `expect` whose series is gone with a change is no evidence', async () => {
+  const { fleet, world, judge } = await open('expect:\n  requests_total{status="late"}: { below: 1 }\n', () => 0)
+  const late = 'requests_total{status="late"} 1\n'
+  world.textOf = (text, room) => (room.value?.own === 3 ? text : text + late)
+  await fleet.pass(30_000)
+  expect(await judge(2, 120_000)).toMatchObject({ state: 'good' })
+  const reason = expect.stringContaining('no series of requests_total has status="late"')
+  expect(await judge(3, 120_000)).toMatchObject({ state: 'inconclusive', reason })
 })
 
 test('many errors without any earlier count are a doubt', async () => {
