@@ -280,7 +280,9 @@ function notReady(member: Member, waiting: WaitingFor): string {
   const { condition, leader, isStuck, trouble } = member.status()
   if (isStuck) return 'member is behind, and its disk has no room for a snapshot'
   if (condition !== 'clean') return `member is ${condition}`
-  if (leader === 0) return `no leader: ${oldDataReason(member.store) ?? waiting.reason}`
+  const old = oldDataReason(member.store)
+  if (old) return old
+  if (leader === 0) return `no leader: ${waiting.reason}`
   if (trouble && isUnready(trouble)) return `${trouble.kind}: ${trouble.reason}`
   return 'the cluster has not committed its version and the address of this member yet'
 }

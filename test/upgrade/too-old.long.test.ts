@@ -59,7 +59,9 @@ describeReleases((_release, built) => {
     await expect(keeper.member.linearizableRead()).rejects.toThrow(twoWays)
     const { stdout, stderr } = await keeperCommand(['status', '--endpoints', keeper.addresses.client])
     expect(`${stdout}${stderr}`.replace(/\s+/g, ' ')).toMatch(twoWays)
-    await expect.poll(() => cluster.process('n2').errorOutput, eventually).toMatch(twoWays)
+    // Only the leader is sure to connect to it.
+    const logs = () => ['n2', 'n3'].map((name) => cluster.process(name).errorOutput).join('')
+    await expect.poll(logs, eventually).toMatch(twoWays)
     await putAt(second, 'meanwhile', 'written')
     await keeper.close()
 
@@ -128,8 +130,11 @@ describeReleases(
       await expect.poll(() => till.value, eventually).toEqual({ limit: 2 })
       const schema = JSON.stringify({ properties: { limit: { type: 'integer', format: 'int64' } } })
       await writeTree(site.path('config'), { 'shop/till.schema.json': schema })
-      await apply('limit: 9007199254740993')
-      await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*rejected/)
+      const config = await writeTree(site.path('config'), { 'shop/till.yaml': 'limit: 9007199254740993' })
+      expect(await keeperCommand(['apply', config, '--wait'], site.deployment.env)).toMatchObject({
+        code: 5,
+        stderr: expect.stringMatching(/went back: .*till-1 refused .*would round: upgrade/),
+      })
       await expect(keeper.lock('ledger')).rejects.toThrow(/upgrade this SDK or agent to 0\.14\.0/)
       const tills = await keeper.discover('shop/till')
       await expect.poll(() => tills.pick('key')?.name, eventually).toBe('till-1')
