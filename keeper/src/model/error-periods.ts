@@ -80,5 +80,8 @@ export const isCalm = (counts: RequestCounts): boolean =>
 /** Keeps the periods of the window, and the last calm ones, which say what is usual however long an outage lasts. */
 export function withPeriod(periods: readonly ErrorPeriod[], period: ErrorPeriod): ErrorPeriod[] {
   const calm = periods.filter(isCalm).slice(-limits.errorLatestMs / limits.errorPeriodMs)
-  return [...periods.filter((one) => one.toMs > period.toMs - limits.errorWindowMs || calm.includes(one)), period]
+  const recent = periods
+    .filter(({ toMs }) => toMs > period.toMs - limits.errorWindowMs)
+    .slice(-limits.errorWindowMs / limits.errorPeriodMs)
+  return [...calm.filter((one) => !recent.includes(one)), ...recent, period]
 }
