@@ -218,15 +218,17 @@ export class Watches implements Reconciler {
     const end = (as: VerdictEnd['as']): News => ({
       end: { as, author: KEEPER_AUTHOR, reason: '', wallMs: clock.wall() },
     })
-    if (judged.is === 'good' && record.result?.is === 'inconclusive')
-      return { result: resultOf(judged, 'good', clock.wall()) }
-    const rollout = rolloutAt(store, revision)
-    if (rollout && !rollout.record.ended) return undefined
-    if (judged.is === 'good') return end('recovered')
     const set = changeSetAt(store, revision)
     const newer = set?.secret
       ? [readRecord(store, DEFAULT_NAMESPACE, 'secret', set.secret.name)]
       : (set ? namesReachedBy(store, set) : []).map((name) => readRecord(store, DEFAULT_NAMESPACE, 'config', name))
+    // Processes that run later values do not prove it.
+    const isLive = newer.every((one) => (one?.modRevision ?? 0) <= revision)
+    if (judged.is === 'good' && record.result?.is === 'inconclusive' && isLive)
+      return { result: resultOf(judged, 'good', clock.wall()) }
+    const rollout = rolloutAt(store, revision)
+    if (rollout && !rollout.record.ended) return undefined
+    if (judged.is === 'good') return end('recovered')
     const isProven = (one: { readonly modRevision: number } | undefined): boolean =>
       readWatched(store, one?.modRevision ?? 0)?.record.result?.is === 'good'
     return newer.every(isProven) ? end('replaced') : undefined
