@@ -53,10 +53,12 @@ export function shareAdvice({
   applied,
   processes,
   settling,
-}: Pick<FollowView__Output, 'applied' | 'processes' | 'settling'>): string {
+  verdict,
+}: Pick<FollowView__Output, 'applied' | 'processes' | 'settling' | 'verdict'>): string {
   const percent = Math.floor((100 * applied) / (processes + (settling?.skippedCount ?? 0)))
   const fitting = percent < USUAL_PERCENT ? `; here, --wait ${percent}%` : ''
-  return percent > 0 ? ` · a share such as --wait ${USUAL_PERCENT}% allows for that${fitting}` : ''
+  const leavesOut = percent < 100 || !!verdict?.doubted.length
+  return percent > 0 && leavesOut ? ` · a share such as --wait ${USUAL_PERCENT}% allows for that${fitting}` : ''
 }
 
 /** One line for each process, up to a screenful. */
