@@ -45,6 +45,8 @@ const READINGS_MIN = 5
 /** The rate at which a process has the problem `errors`, as if from very many requests. */
 const problemLevel: RequestCounts = { failed: limits.problemErrorsPercent * 1e7, all: 1e9 }
 
+const flawless: RequestCounts = { failed: 0, all: problemLevel.all }
+
 interface Rules {
   /** What remains of a process's periods without bursts. */
   steady(periods: readonly ErrorPeriod[]): RequestCounts
@@ -53,6 +55,8 @@ interface Rules {
   /** The G statistic for `a` having a higher rate than `b`; 0 if it has not. */
   surprise(a: RequestCounts, b: RequestCounts): number
   readonly failuresMin: number
+  /** What counts as usual after an outage, if no calm time is known. */
+  readonly unknownCalm: RequestCounts
 }
 
 const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
@@ -61,6 +65,7 @@ const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
     usual: withoutBursts,
     surprise: gOf,
     failuresMin: limits.errorFailuresMin,
+    unknownCalm: flawless,
   },
   shares: {
     steady(periods) {
@@ -70,6 +75,8 @@ const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
     usual: (periods) => sumOf(periods.slice(-1)),
     surprise: (a, b) => (b.all > 0 && rateOf(a) > rateOf(b) ? Infinity : 0),
     failuresMin: 0,
+    // Shares do not outlast an outage, so it is rarely known.
+    unknownCalm: sumOf([]),
   },
 }
 
@@ -113,7 +120,7 @@ interface Reference {
 }
 
 /** Chooses the requests with which those of the change are compared. */
-function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErrors[]): Reference {
+function referenceOf({ usual, surprise, unknownCalm }: Rules, processes: readonly ProcessErrors[]): Reference {
   const endMs = lastEndOf(processes.flatMap(({ without }) => without))
   const past = processes.map(({ without }) => without.filter(({ toMs }) => toMs > endMs - limits.errorWindowMs))
   const whole = sumOf(past.flat())
@@ -129,10 +136,11 @@ function referenceOf({ usual, surprise }: Rules, processes: readonly ProcessErro
   const others = minus(sumOf(processes.map(({ first }) => usual(first))), own)
   const isWorse =
     rateOf(own) > Math.max(WORSE_FACTOR * rateOf(others), rateOf(recent)) && surprise(own, others) >= G.differs
+  const calm = isWorse ? own : sumOf(processes.map(({ without }) => usual(without.filter(isCalm))))
   return {
     without: isWorse ? own : recent,
     usual: isWorse ? own : sumOf(past.map(usual)),
-    calm: isWorse ? own : sumOf(processes.map(({ without }) => usual(without.filter(isCalm)))),
+    calm: calm.all > 0 || isCalm(recent) ? calm : unknownCalm,
     isAfterOutage,
     isBeforeOutage: rateOf(last) > rateOf(problemLevel) && isHigher(last, rest) && surprise(last, rest) >= G.certain,
   }

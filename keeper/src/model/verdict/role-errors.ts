@@ -75,8 +75,7 @@ export class RoleErrors {
     const reason = `errors are ${textOf(test.changed, kind)} with the change, ${textOf(test.without, kind)} without it`
     const why = well.find(({ report }) => report.fault)?.report.fault
     const because = why ? ` · ${why}` : ''
-    const isFew = Math.min(test.changed.all, test.without.all) < limits.errorRequestsMin
-    const summary = kind === 'counts' ? `${reason}${isFew ? ' · too few requests to judge' : ''}${because}` : undefined
+    const summary = kind === 'counts' ? `${reason}${fewText(test)}${because}` : undefined
     const evidence = { ...test, role, summary }
     const doubt = (cause: Finding['cause'], what: string): Finding => ({
       cause,
@@ -95,7 +94,8 @@ export class RoleErrors {
         lack: { ...doubt('lone-failure', `${worst.instance} fails: ${reason}`), doubted: [worst.instance] },
       }
     }
-    if (test.is === 'high') return { ...evidence, lack: doubt('no-evidence', reason) }
+    const remains = rateOf(test.changed) < rateOf(test.without) ? ' · more remain than in a calm time' : ''
+    if (test.is === 'high') return { ...evidence, lack: doubt('no-evidence', `${reason}${remains}`) }
     if (test.is === 'suspect') return { ...evidence, lack: { cause: 'counting', role, reason } }
     const awaited = well.filter(({ changed = [] }) => kind === 'counts' && changed.length < PERIODS_MIN)
     const names = briefList(awaited.map(({ instance }) => instance))
@@ -108,6 +108,11 @@ export class RoleErrors {
 
 const isAlike = (a: ErrorReport, b: ErrorReport | undefined): boolean =>
   a.kind === b?.kind && a.selectors === b.selectors
+
+function fewText({ changed, without }: ErrorTest): string {
+  if (changed.all < limits.errorRequestsMin) return ' · too few requests to judge'
+  return without.all < limits.errorRequestsMin ? ' · too few requests without it to compare' : ''
+}
 
 function textOf(counts: RequestCounts, kind: ErrorReport['kind']): string {
   const percent = counts.all > 0 ? `${Number((rateOf(counts) * 100).toFixed(2))} %` : 'unknown'
