@@ -131,7 +131,7 @@ describe.concurrent('`--wait`', () => {
     [
       'misspelled',
       { ...programs.python, errors: { ...programs.python.errors, failed: 'http_requests_total{status="5xx"}' } },
-      'no series of http_requests_total has status="5xx": write status=~"5.."',
+      'status="5xx" selects no server error of http_requests_total: those are status=~"5.."',
     ],
     [
       'unshared',

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -31,7 +30,7 @@ func faultOf(selector *pb.MetricSelector, format string, args ...any) *pb.Metric
 }
 
 func (s *selections) Total(selector *pb.MetricSelector) *pb.MetricReading {
-	family, err := s.family(selector)
+	family, err := s.family(selector, counted)
 	switch kind := strings.ToLower(family.GetType().String()); {
 	case err != nil:
 		return faultOf(selector, "%v", err)
@@ -44,7 +43,7 @@ func (s *selections) Total(selector *pb.MetricSelector) *pb.MetricReading {
 }
 
 func (s *selections) Reading(selector *pb.MetricSelector) *pb.MetricReading {
-	family, err := s.family(selector)
+	family, err := s.family(selector, sampled)
 	if err != nil {
 		return faultOf(selector, "%v", err)
 	}
@@ -85,7 +84,7 @@ func (s *selections) Reading(selector *pb.MetricSelector) *pb.MetricReading {
 }
 
 // family returns the selected series of a metric.
-func (s *selections) family(selector *pb.MetricSelector) (*dto.MetricFamily, error) {
+func (s *selections) family(selector *pb.MetricSelector, use use) (*dto.MetricFamily, error) {
 	whole := s.source.family(selector.Metric)
 	if name, isCount := strings.CutSuffix(selector.Metric, "_count"); whole == nil && isCount {
 		whole = countOf(s.source.family(name))
@@ -113,47 +112,16 @@ func (s *selections) family(selector *pb.MetricSelector) (*dto.MetricFamily, err
 		if err != nil {
 			return nil, err
 		}
-		// So would a misspelled value. A histogram without observations proves nothing anyway.
-		if len(whole.Metric) > 0 && !matcher.IsNegated && whole.GetType() != dto.MetricType_HISTOGRAM {
-			seen := make([]string, len(whole.Metric))
-			for at, one := range whole.Metric {
-				seen[at] = labelOf(one).GetValue()
-			}
-			if statuses := statusesLike(seen); !slices.ContainsFunc(append(seen, statuses...), regex.MatchString) {
-				return nil, unmatched(selector.Metric, matcher, statuses != nil)
-			}
+		seen := make([]string, len(whole.Metric))
+		for at, one := range whole.Metric {
+			seen[at] = labelOf(one).GetValue()
+		}
+		if err := checkValues(selector.Metric, matcher, regex, seen, use); err != nil {
+			return nil, err
 		}
 		series = slices.DeleteFunc(series, func(one *dto.Metric) bool { return regex.MatchString(labelOf(one).GetValue()) == matcher.IsNegated })
 	}
 	return &dto.MetricFamily{Type: whole.Type, Metric: series}, nil
-}
-
-const firstStatus, lastStatus = 100, 511
-
-var statusCode, statusClass = regexp.MustCompile(`^[1-5]\d\d$`), regexp.MustCompile(`^[1-5]xx$`)
-
-// statusesLike returns the HTTP statuses in the form of these values, if any is one. A selector may name such a status before it has a series.
-func statusesLike(values []string) (statuses []string) {
-	switch {
-	case slices.ContainsFunc(values, statusCode.MatchString):
-		for status := firstStatus; status <= lastStatus; status++ {
-			statuses = append(statuses, strconv.Itoa(status))
-		}
-	case slices.ContainsFunc(values, statusClass.MatchString):
-		statuses = []string{"1xx", "2xx", "3xx", "4xx", "5xx"}
-	}
-	return statuses
-}
-
-func unmatched(metric string, matcher *pb.LabelMatcher, isStatus bool) error {
-	operator, advice := "=", "correct the value, create its series at the start, or exclude the other values by != or !~"
-	if matcher.IsRegex {
-		operator = "=~"
-	}
-	if isStatus {
-		advice = "write " + matcher.Label + `=~"5.." for the failures of a server`
-	}
-	return fmt.Errorf("no series of %s has %s%s%q: %s", metric, matcher.Label, operator, matcher.Value, advice)
 }
 
 // countOf returns the series NAME_count of a histogram or summary, and nil for any other metric.

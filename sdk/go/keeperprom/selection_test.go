@@ -42,8 +42,9 @@ func TestSelectors(t *testing.T) {
 		{selectorOf("seconds_count", failed), 2, ""},
 		{selectorOf("unused_total", failed), 0, ""},
 		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "502"}), 0, ""},
-		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "5xx"}), 0, `has code="5xx": write code=~"5.."`},
-		{selectorOf("seconds_count", &pb.LabelMatcher{Label: "code", Value: "5*", IsRegex: true}), 0, `has code=~"5*"`},
+		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "5xx"}), 0, `code="5xx" selects no server error`},
+		{selectorOf("seconds_count", &pb.LabelMatcher{Label: "code", Value: "5*", IsRegex: true}), 0, `code=~"5*" selects no`},
+		{selectorOf("requests_total", &pb.LabelMatcher{Label: "code", Value: "5xx|429", IsRegex: true}), 0, "selects no"},
 		{selectorOf("jobs_total", failed), 0, "correct the value"},
 		{selectorOf("classes_total", failed), 0, ""},
 		{selectorOf("seconds"), 0, "write seconds_count"},
@@ -57,6 +58,9 @@ func TestSelectors(t *testing.T) {
 		}
 	}
 	if got := s.Reading(selectorOf("open", failed)); got.GetValue() != 7 {
+		t.Error(got)
+	}
+	if got := s.Reading(selectorOf("seconds", &pb.LabelMatcher{Label: "code", Value: "ok"})); !strings.Contains(got.GetFault(), "no series") {
 		t.Error(got)
 	}
 	for _, name := range []string{"seconds", "requests_total"} {

@@ -8,9 +8,15 @@ import { labelNamesOf, labelPattern, type Metric, metricIn, type Series, unescap
 import { IS_SUMMARY, type Reading, readingOf } from './metrics.js'
 import { type PromValue, SeriesHistory } from './series.js'
 
+export type Use = 'sampled' | 'counted'
+
+const UNMATCHED = 'correct the value, create its series at the start, or exclude the other values by != or !~'
+
 const bucketBound = labelPattern('le')
 
 const [FIRST_STATUS, LAST_STATUS] = [100, 511]
+
+const STATUS_LABEL = /status|code/i
 
 /** A label with one HTTP status can get any other of that form, so a selector may name one that has no series yet. */
 const STATUSES = [
@@ -21,12 +27,11 @@ const STATUSES = [
   { form: /^[1-5]xx$/, values: ['1xx', '2xx', '3xx', '4xx', '5xx'] },
 ] as const
 
-function unmatchedText(metric: string, { label, isRegex, value }: LabelMatcher__Output, isStatus: boolean): string {
-  const advice = isStatus
-    ? `write ${label}=~"5.." for the failures of a server`
-    : 'correct the value, create its series at the start, or exclude the other values by != or !~'
-  return `no series of ${metric} has ${label}${isRegex ? '=~' : '='}${JSON.stringify(value)}: ${advice}`
-}
+const statusesOf = (label: string, seen: readonly string[]): readonly string[] =>
+  (STATUS_LABEL.test(label) && STATUSES.find(({ form }) => seen.some((one) => form.test(one)))?.values) || []
+
+const textOf = ({ label, isRegex, isNegated, value }: LabelMatcher__Output): string =>
+  `${label}${isNegated ? '!' : '='}${isRegex ? '~' : isNegated ? '=' : ''}${JSON.stringify(value)}`
 
 export class Selection {
   readonly text: string
@@ -45,7 +50,7 @@ export class Selection {
 
   /** As a metric of `keeper.metric`. Throws with the reason for people if it has none. */
   reading(metrics: MetricsByName, nowMs: number): Reading | undefined {
-    const { type, series } = this.#select(metrics, nowMs)
+    const { type, series } = this.#select('sampled', metrics, nowMs)
     if (type === 'summary') throw new Error(`${this.#selector.metric} ${IS_SUMMARY}`)
     if (series.length === 0 && type !== 'counter' && type !== 'histogram') throw new Error('it matches no series')
     return readingOf(this.#history, { type, values: series.map(promValueOf) }, nowMs)
@@ -54,13 +59,13 @@ export class Selection {
   /** The sum of the selected counters. Throws as `reading`. */
   total(metrics: MetricsByName, nowMs: number): Reading {
     const { metric } = this.#selector
-    const { type, series } = this.#select(metrics, nowMs)
+    const { type, series } = this.#select('counted', metrics, nowMs)
     if (type === 'histogram' || type === 'summary') throw new Error(`${metric} is a ${type}: write ${metric}_count`)
     if (type !== 'counter' && type !== 'untyped') throw new Error(`${metric} is a ${type}, not a counter`)
     return { value: series.reduce((sum, { value }) => sum + value, 0) }
   }
 
-  #select(metrics: MetricsByName, nowMs: number): Metric {
+  #select(use: Use, metrics: MetricsByName, nowMs: number): Metric {
     const { metric, matchers } = this.#selector
     const { type, series: all } = metrics(metric)
     let selected = all.map(() => true)
@@ -72,11 +77,13 @@ export class Selection {
       if (all[0] && values.every((one) => one === undefined))
         throw new Error(`${metric} has no label ${label}, only: ${labelNamesOf(all[0]).join(', ') || 'none'}`)
       const seen = [...new Set(values)].map((one) => one ?? '')
-      const statuses = STATUSES.find(({ form }) => seen.some((one) => form.test(one)))?.values ?? []
-      const matching = new Set(this.#matching(matcher, [...seen, ...statuses], nowMs))
-      // A histogram without observations proves nothing anyway.
-      if (matching.size === 0 && !isNegated && type !== 'histogram')
-        throw new Error(unmatchedText(metric, matcher, statuses.length > 0))
+      const possible = [...seen, ...statusesOf(label, seen)]
+      const matching = new Set(this.#matching(matcher, possible, nowMs))
+      const countsStatuses = use === 'counted' && possible.length > seen.length
+      if (countsStatuses && !possible.some((one) => one.startsWith('5') && matching.has(one) !== isNegated))
+        throw new Error(`${textOf(matcher)} selects no server error of ${metric}: those are ${label}=~"5.."`)
+      if (matching.size === 0 && !isNegated)
+        throw new Error(`no series of ${metric} has ${textOf(matcher)}: ${UNMATCHED}`)
       selected = values.map((one = '', at) => selected[at] === true && matching.has(one) !== isNegated)
     }
     this.#timeouts = 0

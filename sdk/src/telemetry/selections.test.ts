@@ -73,10 +73,19 @@ describe('a total', () => {
     ['a misspelled label', TEXT, 'req_total', [['code', '=', '500']], 'no label code, only: path, status'],
     ['the end of a label’s name', TEXT, 'req_total', [['tus', '=', '500']], 'no label tus'],
     ['a misspelled value', TEXT, 'req_total', [['path', '=', '/b']], 'has path="/b": correct the value'],
-    ['a class of statuses', TEXT, 'req_total', [['status', '=', '5xx']], 'has status="5xx": write status=~"5.."'],
-    ['a status among classes', 'req_total{status="2xx"} 1', 'req_total', [['status', '=', '500']], 'write status=~'],
-    ['the beginning of a status', TEXT, 'req_total', [['status', '=~', '5']], 'has status=~"5"'],
-    ['a wildcard of a shell', TEXT, 'req_total', [['status', '=~', '5*']], 'has status=~"5*"'],
+    ['a class of statuses', TEXT, 'req_total', [['status', '=', '5xx']], 'status="5xx" selects no server error'],
+    [
+      'a status among classes',
+      'req_total{status="2xx"} 1',
+      'req_total',
+      [['status', '=', '500']],
+      'those are status=~',
+    ],
+    ['the beginning of a status', TEXT, 'req_total', [['status', '=~', '5']], 'status=~"5" selects no'],
+    ['a wildcard of a shell', TEXT, 'req_total', [['status', '=~', '5*']], 'status=~"5*" selects no'],
+    ['a slip beside a status', TEXT, 'req_total', [['status', '=~', '5xx|429']], 'selects no server error'],
+    ['all but the failures', TEXT, 'req_total', [['status', '!~', '5..']], 'status!~"5.." selects no'],
+    ['a number that is no status', 'req_total{port="443"} 1', 'req_total', [['port', '=', '444']], 'no series'],
     ['a gauge', TEXT, 'open', [], 'open is a gauge, not a counter'],
     ['a line without a number', 'req_total{a="b"}\n', 'req_total', [], 'not in Prometheus'],
     ['a line that is cut', 'req_total{a="b', 'req_total', [], 'not in Prometheus'],
@@ -144,6 +153,7 @@ describe.each([Registry.PROMETHEUS_CONTENT_TYPE, Registry.OPENMETRICS_CONTENT_TY
         [null, 0],
       ],
     })
+    expect(await select('sampled', registry, 'seconds', ['route', '=', 'c'])()).toHaveProperty('fault')
     expect(await select('sampled', registry, 'open', ['route', '=', 'a'])()).toEqual({ value: 7 })
     expect(await select('sampled', registry, 'open', ['route', '=', 'b'])()).toEqual({
       fault: expect.stringContaining('no series of open has route="b"'),

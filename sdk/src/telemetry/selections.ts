@@ -6,12 +6,10 @@ import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { FAMILY_SUFFIX } from './exposition.js'
 import { type Reading, withDeadline } from './metrics.js'
-import { type MetricsByName, metricsIn, Selection } from './selection.js'
+import { type MetricsByName, metricsIn, Selection, type Use } from './selection.js'
 
 /** Gives a text in Prometheus's format that has at least the families of these names, if the program has them. */
 export type MetricsText = (names: readonly string[]) => string | Promise<string>
-
-type Use = 'sampled' | 'counted'
 
 export class Selections {
   readonly #runtime: Runtime

@@ -189,6 +189,20 @@ test('a counter of `expect` whose series is gone with a change is no evidence', 
   expect(await judge(3, 120_000)).toMatchObject({ state: 'inconclusive', reason })
 })
 
+test('without a calm time, what remains of an outage is a doubt', async () => {
+  const { judge } = await open(ERRORS, (own) => (own > 1 ? 0.04 : 1), { rate: 50 })
+  expect(await judge(2, 90_000)).toMatchObject({ state: 'inconclusive' })
+})
+
+test('the change that replaces an unjudged one does not prove it', async () => {
+  const { fleet, change, verdictOn } = await open(ERRORS.replace('5..', '5xx'), (own) => (own === 2 ? 0.1 : 0))
+  const revision = await change(2, 90_000)
+  expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+  await fleet.apply(version(3, ERRORS))
+  await fleet.pass(180_000)
+  expect(await verdictOn(revision)).toMatchObject({ cause: 'cleared' })
+})
+
 test('many errors without any earlier count are a doubt', async () => {
   const fleet = await openScene(version(1, '{}'))
   const rooms = fleet.add(2)
