@@ -124,7 +124,7 @@ export function telemetryFeature(
             const { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait } = given
             const bytes = { rssBytes: toSafe(given.rssBytes), heapBytes: toSafe(given.heapBytes) }
             const figures = { cpu, lagUs, stallUs, stallAgoMs, gcPauseUs, goroutines, mutexWait, ...bytes }
-            const sample = { ...figures, metrics: { ...readReadings(given), ...errorReadingOf(session.requests, at) } }
+            const sample = { ...figures, metrics: { ...readReadings(given), ...errorReadingOf(session) } }
             samples.take(
               session,
               { ...sample, ...trees.get(session.path) },

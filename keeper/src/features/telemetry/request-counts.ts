@@ -1,10 +1,10 @@
 /** Turns the totals that a process reports for its role's `errors` into the requests of each period. */
 
 import type { MetricReading__Output } from '@keeper/proto'
-import { keyOfSelectors, latestOf, rateOf, withPeriod } from '../../model/error-periods.js'
+import { keyOfSelectors, rateOf, sumOf, withPeriod } from '../../model/error-periods.js'
 import type { ErrorSelectors } from '../../model/role.js'
 import type { Readings } from '../../model/samples.js'
-import { type RowRequests, workingSince } from '../../session/stream/row.js'
+import { workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'
 
 export interface Totals {
@@ -37,8 +37,8 @@ export function countRequests(session: Session, { selectors, readings, faults, a
   requests.at = at
 }
 
-/** The metric `errors`, for `keeper ps` and `history`. */
-export function errorReadingOf(requests: RowRequests | undefined, now: number): Readings {
-  const latest = latestOf(requests?.periods ?? [], now)
-  return latest.all > 0 ? { errors: { value: rateOf(latest) } } : {}
+/** The metric `errors`, for `keeper ps` and `history`. Requests before the last sample may be of another revision. */
+export function errorReadingOf({ requests, samples }: Session): Readings {
+  const counts = sumOf(requests?.periods.filter(({ fromMs }) => fromMs >= (samples?.at ?? 0)) ?? [])
+  return counts.all > 0 ? { errors: { value: rateOf(counts) } } : {}
 }
