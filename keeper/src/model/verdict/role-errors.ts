@@ -30,6 +30,8 @@ export class RoleErrors {
   readonly #isOfTakenBack: (wallMs: number) => boolean
   /** By path. A process keeps its periods without the change here, because a restart or time takes them from its row. */
   readonly #known = new Map<string, Known>()
+  /** The last test that was not fine. */
+  #doubt: { readonly test: ErrorTest; readonly atMs: number } | undefined
 
   constructor(role: string, isOfTakenBack: (wallMs: number) => boolean) {
     this.#role = role
@@ -71,7 +73,7 @@ export class RoleErrors {
     const { kind } = judged
     const all = [...this.#known.values()].filter(({ report }) => isAlike(judged, report))
     const well = all.filter(({ changed }) => changed)
-    const test = testErrors(kind, all, nowMs)
+    const test = this.#test(kind, all, nowMs)
     const reason = `errors are ${textOf(test.changed, kind)} with the change, ${textOf(test.without, kind)} without it`
     const why = well.find(({ report }) => report.fault)?.report.fault
     const because = why ? ` · ${why}` : ''
@@ -103,6 +105,21 @@ export class RoleErrors {
       ...evidence,
       lack: awaited[0] && { cause: 'counting', role, reason: `counts the requests of ${names}${because}` },
     }
+  }
+
+  /** Only requests end a doubt, so a pause of the traffic does not. */
+  #test(kind: ErrorReport['kind'], all: readonly Known[], nowMs: number): ErrorTest {
+    const test = testErrors(kind, all, nowMs)
+    // A remembered rise blames nobody, because its process may have been left out since.
+    const is = test.is === 'raised' ? 'high' : test.is
+    if (kind === 'counts' && is !== 'fine') this.#doubt = { test: { ...test, is }, atMs: nowMs }
+    else if (this.#doubt) {
+      const { test: doubted, atMs } = this.#doubt
+      const since = sumOf(all.flatMap(({ changed = [] }) => changed.filter(({ toMs }) => toMs > atMs)))
+      if (since.all < Math.min(doubted.changed.all, limits.errorRequestsMin)) return doubted
+      this.#doubt = undefined
+    }
+    return test
   }
 }
 

@@ -10,13 +10,13 @@ async function open(roleFile, shareOf, { count = 3, rate = 20 } = {}) {
   const fleet = await openScene(version(1, roleFile))
   const { time } = fleet.keepers
   const rooms = fleet.add(count)
-  const world = { textOf: (text) => text }
+  const world = { textOf: (text) => text, rate }
   for (const room of rooms) room.usage = () => ({ cores: 0.1, rssBytes: 1e8, lagMs: 1 })
   for (const room of rooms)
     room.onJoin = (keeper) => {
       const totals = { at: time.now, failed: 0, all: 0 }
       keeper.metricsText(() => {
-        const more = (rate * (time.now - totals.at)) / 1_000
+        const more = (world.rate * (time.now - totals.at)) / 1_000
         Object.assign(totals, { at: time.now, all: totals.all + more })
         totals.failed += more * shareOf(room.value?.own, room.name, time.now)
         const [failed, well] = [Math.floor(totals.failed), Math.floor(totals.all - totals.failed)]
@@ -159,6 +159,21 @@ test('an outage of all processes halts a rollout, which ends when the outage doe
   expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive', fate: 'may-go-back' })
   isDown = false
   expect(await fleet.rolloutsEnded(200_000)).toBe('done')
+})
+
+test.each([ERRORS, STEPS])('a pause of the traffic ends no doubt, and good requests do: %#', async (roleFile) => {
+  let isDown = false
+  const { fleet, world, change, verdictOn } = await open(roleFile, () => Number(isDown))
+  isDown = true
+  await fleet.pass(30_000)
+  const revision = await change(2, 90_000)
+  world.rate = 0
+  await fleet.pass(300_000)
+  expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+  isDown = false
+  world.rate = 20
+  await fleet.pass(200_000)
+  expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
 })
 
 test('a canary that always failed more than the others is compared with itself', async () => {
