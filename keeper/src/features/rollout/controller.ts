@@ -4,7 +4,7 @@ import type { Guard } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
-import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
+import { writeEnd, writeParts, writeRollout } from '../../model/rollout/writes.js'
 import { StatusReader } from '../../model/status/read.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
 import { readWatched, resultOf, writeVerdict } from '../../model/verdict/stored.js'
@@ -103,14 +103,23 @@ export class RolloutSteps implements Reconciler {
     })
     const intervalMs = Math.max(limits.rolloutCheckMs, rows.length * limits.rolloutCheckPerProcessMs)
     const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)
-    if (isControlPaused(store)) return pauseMs
     const verdict = watched.evaluated.map(({ progress }) => progress.judged).reduce(worseOf)
+    const doubting = roles.flatMap((part) => {
+      const errorDoubt = trials.get(part.role)?.errorDoubts[part.role]
+      return !errorDoubt === !part.errorDoubt ? [] : { ...part, errorDoubt }
+    })
+    if (doubting.length > 0 && verdict.is !== 'bad')
+      await this.#scope.transact((tx) => (isUnchanged(tx, rollout) ? writeParts(tx, rollout, doubting) : undefined))
+    if (isControlPaused(store)) return pauseMs
     if (verdict.is !== 'bad') await this.#scope.transact((tx) => advance(tx, rollout, watched.evaluated))
     else if (rollout.record.neverGoesBack) await this.#scope.transact((tx) => writeBad(tx, rollout, verdict))
     else await configs.takeBack([id], resultOf(verdict, 'bad', clock.wall()), termCondition(this.#scope))
     return pauseMs
   }
 }
+
+const isUnchanged = ({ store }: Tx, { record, modRevision }: Rollout): boolean =>
+  readRollout(store, namespace, record.id)?.modRevision === modRevision
 
 /** Stores the verdict of a rollout that stays. */
 function writeBad(tx: Tx, { revision }: Rollout, verdict: Judged): void {
@@ -123,7 +132,7 @@ function writeBad(tx: Tx, { revision }: Rollout, verdict: Judged): void {
 function advance(tx: Tx, rollout: Rollout, evaluated: readonly Evaluation[]): void {
   const over = evaluated.flatMap((one) => one.over ?? [])
   const swapped = evaluated.flatMap((one) => one.swapped ?? [])
-  if (readRollout(tx.store, namespace, rollout.record.id)?.modRevision !== rollout.modRevision) return
+  if (!isUnchanged(tx, rollout)) return
   const by = { author: 'keeper', reason: '', wallMs: tx.wallMs }
   const next = over.find((part) => !isAtLastStep(part))
   if (swapped.length > 0) {

@@ -3,12 +3,14 @@
 import { groupBy } from '../../base/lists.js'
 import { runsWantedProgram } from '../../model/health.js'
 import { changeSetAt } from '../../model/history.js'
-import { roleOf } from '../../model/process.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import type { ChangeSetRecord } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
+import type { ErrorDoubt } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { deployedPaths, readRole, restartMsOf, roleFileName, roleOfFile } from '../../model/role.js'
+import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
 import type { ChangedValue, Delivery, LiveRow } from '../../model/status/row.js'
 import { Concerned, namesReachedBy } from '../../model/verdict/concerned.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
@@ -38,6 +40,8 @@ export class ChangeWatch implements Watch {
   readonly #trial: Trial
   /** The roles that it has reached so far. */
   readonly #roles = new Set<string>()
+  /** The processes that a later rollout has reached before its last step. */
+  readonly #canaries = new Set<string>()
   /** The time in which the processes without a row of their own have been well with the change. */
   #well: { readonly sinceAt: number; readonly untilAt: number } | undefined
   /** True once all of those have had it at one look. */
@@ -53,6 +57,12 @@ export class ChangeWatch implements Watch {
     for (const role of [...this.#concerned.names].flatMap((name) => roleOfFile(name) ?? []))
       for (const path of this.#isStepped(role) ? [] : deployedPaths(role, readRole(store, role).deploy?.count ?? 0))
         this.tracked.add(path)
+  }
+
+  /** A stored doubt stays while no process of its role is seen. */
+  get errorDoubts(): Record<string, ErrorDoubt> {
+    const unseen = Object.entries(this.#watched.record.errorDoubts ?? {}).filter(([role]) => !this.#roles.has(role))
+    return { ...Object.fromEntries(unseen), ...this.#trial.errorDoubts }
   }
 
   reaches(round: Round, role: string): boolean {
@@ -132,6 +142,9 @@ export class ChangeWatch implements Watch {
       if (role === AGENT_ROLE || this.#isStepped(role)) continue
       const deliveries = paths.map((path) => this.#deliveryIn(rows.get(path), round))
       const isRead = this.#roles.has(role) || deliveries.some((one) => one && !one.isUnchanged)
+      const later = round.rollouts.filter((one) => one.revision > this.#watched.revision && one.part(role))
+      // What a rollout has caused until it went back is older sickness to a new leader.
+      const reachedMs = Math.max(this.#watched.record.wallMs, ...later.map(({ record }) => record.ended?.wallMs ?? 0))
       const some = paths.flatMap((path, at): Sighting[] => {
         const known = deliveries[at]
         const isConcerned = known
@@ -139,14 +152,22 @@ export class ChangeWatch implements Watch {
           : concerned.reachesDeployed(path, statuses.roleAt(role), isRead) || !!concerned.endWithIt(path, isRead)
         if (!known && !isConcerned && !this.tracked.has(path)) return []
         const delivery = rows.get(path)?.connected || known?.refusal ? known : undefined
-        const { wallMs: reachedMs } = this.#watched.record
         const { count } = rows.get(path) ?? {}
         return [{ path, delivery, isConcerned, count, reachedMs, isReached: true, wait: round.waitOf(path) }]
       })
       if (some.some(({ isConcerned }) => isConcerned)) this.#roles.add(role)
-      if (this.#roles.has(role)) sightings.set(role, some)
+      if (this.#roles.has(role)) sightings.set(role, this.#withoutCanaries(role, some, later))
     }
     return sightings
+  }
+
+  /** A later rollout answers for the failures of its canaries, and the other processes show whether this change is good. */
+  #withoutCanaries(role: string, all: Sighting[], later: readonly Rollout[]): Sighting[] {
+    const early = later.find((one) => one.record.roles.some((part) => part.role === role && !isAtLastStep(part)))
+    for (const { path, count } of early ? all : [])
+      if (!count && early?.hasReached(role, instanceOf(path))) this.#canaries.add(path)
+    const others = all.filter(({ path, count }) => count || !this.#canaries.has(path))
+    return others.some(({ isConcerned }) => isConcerned) ? others : all
   }
 
   #deliveryIn(row: LiveRow | undefined, { newest, store }: Round): Delivery | undefined {
@@ -175,6 +196,7 @@ export class ChangeWatch implements Watch {
     return {
       hasRoleFile,
       awaitsHosts: hasRoleFile,
+      errorDoubt: record.errorDoubts?.[role],
       watchMs: record.watchMs,
       startMs: statuses.roleAt(role).startMs,
       // All processes have the change, so the whole of `start` would be too long an outage.

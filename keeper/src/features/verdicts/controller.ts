@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { changeSetAt } from '../../model/history.js'
@@ -6,6 +7,7 @@ import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { StoredVerdict, VerdictEnd, VerdictRecord } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { readRollouts } from '../../model/rollout/record.js'
 import { StatusReader } from '../../model/status/read.js'
 import { namesReachedBy } from '../../model/verdict/concerned.js'
 import {
@@ -13,10 +15,11 @@ import {
   readOpenVerdicts,
   readWatched,
   resultOf,
+  type VerdictNews,
   type Watched,
   writeVerdict,
 } from '../../model/verdict/stored.js'
-import { rolloutAt, type WatchProgress } from '../../model/verdict/told.js'
+import { noProgress, rolloutAt, verdictAt, type WatchProgress } from '../../model/verdict/told.js'
 import { byPath, type Judged } from '../../model/verdict/trial.js'
 import { sizeOf } from '../../model/verdict/types.js'
 import { type Reconciler, type Scope, termCondition } from '../../runtime/controller.js'
@@ -46,14 +49,14 @@ interface Open {
   seen?: { readonly watch: Watch; readonly firstAt: number; lastAt: number; progress?: WatchProgress }
 }
 
-type News = Pick<VerdictRecord, 'result' | 'end'>
-
 function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
   const { subject } = watched.record
   if (subject.kind !== 'change') return new ActionWatch(store, watched.record, subject)
   const set = changeSetAt(store, watched.revision)
   return set && new ChangeWatch(store, watched, set)
 }
+
+const rolesOf = (doubts: VerdictRecord['errorDoubts'] = {}): Set<string> => new Set(Object.keys(doubts))
 
 /** A new leader excuses failures at first, so the watch that it goes on with ends later. */
 function isOver({ wallMs, watchMs }: VerdictRecord, { moment: { nowMs, ledSinceMs } }: Round, ageMs: number): boolean {
@@ -154,11 +157,12 @@ export class Watches implements Reconciler {
     const moment = quorum.moment()
     const statuses = new StatusReader(store, moment, rows)
     const waitOf: Round['waitOf'] = (path) => deployments.waitOf(path)
-    return { store, moment, now, statuses, rows: byPath(rows), exceptions, newest, isCurrentAt, waitOf }
+    const rollouts = readRollouts(store, DEFAULT_NAMESPACE).filter(({ revision }) => revision > since)
+    return { store, moment, now, statuses, rows: byPath(rows), exceptions, newest, rollouts, isCurrentAt, waitOf }
   }
 
   async #judge(due: readonly Open[], round: Round): Promise<void> {
-    const news = new Map<Watched, News>()
+    const news = new Map<Watched, VerdictNews>()
     const count = Math.ceil(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
     for (const { watched, seen } of due.slice(0, count)) {
       // A take-back may have closed it.
@@ -169,7 +173,9 @@ export class Watches implements Reconciler {
       const found = watched.record.result
         ? this.#laterNews(watched, judged)
         : await this.#firstNews(watched, judged, round, round.now - seen.firstAt)
-      if (found) news.set(watched, found)
+      const { errorDoubts = {} } = seen.watch
+      const areStored = isDeepStrictEqual(rolesOf(errorDoubts), rolesOf(watched.record.errorDoubts))
+      if (found || !areStored) news.set(watched, { ...found, ...(!areStored && { errorDoubts }) })
     }
     if (news.size === 0) return
     await this.#scope.transact((tx) => {
@@ -180,7 +186,7 @@ export class Watches implements Reconciler {
   }
 
   /** A doubt is stored only when the watch is over, because it may still turn out to be a failure. */
-  async #firstNews(watched: Watched, judged: Judged, round: Round, ageMs: number): Promise<News | undefined> {
+  async #firstNews(watched: Watched, judged: Judged, round: Round, ageMs: number): Promise<VerdictNews | undefined> {
     const { is } = judged
     if (is === 'pending' || (is === 'inconclusive' && !isOver(watched.record, round, ageMs))) return undefined
     const result = resultOf(judged, is, this.#options.clock.wall())
@@ -204,18 +210,28 @@ export class Watches implements Reconciler {
 
   /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
   #blamedWith(failing: Watched, { cause, role }: StoredVerdict, round: Round): string[] {
-    return [...this.#open.values()].flatMap(({ watched, seen }) => {
-      const isSuspect =
-        (cause === 'failed' || cause === 'errors') && this.#goesBack(watched) && seen?.watch.reaches(round, role)
-      return seen && (watched.revision === failing.revision || isSuspect) ? (seen.watch.id ?? []) : []
+    const isAnonymous = cause === 'failed' || cause === 'errors'
+    const blamed = [...this.#open.values()].flatMap(({ watched, seen }) => {
+      const isSuspect = isAnonymous && this.#goesBack(watched) && seen?.watch.reaches(round, role)
+      return seen && (watched.revision === failing.revision || isSuspect) ? seen.watch : []
     })
+    // A rollout that builds on one of them has its mistake, and would be compared with processes that fail too.
+    const building = round.rollouts.filter(
+      ({ revision, record: { ended, neverGoesBack, names } }) =>
+        isAnonymous &&
+        revision > failing.revision &&
+        !ended &&
+        !neverGoesBack &&
+        names.some((name) => blamed.some((watch) => watch.names.has(name))),
+    )
+    return [...building.map(({ record }) => record.id), ...blamed.flatMap(({ id }) => id ?? [])]
   }
 
   /** After its watch a change never goes back, but its processes may still prove it, or recover. */
-  #laterNews({ record, revision }: Watched, judged: Judged): News | undefined {
+  #laterNews({ record, revision }: Watched, judged: Judged): VerdictNews | undefined {
     const { member, clock } = this.#options
     const { store } = member
-    const end = (as: VerdictEnd['as']): News => ({
+    const end = (as: VerdictEnd['as']): VerdictNews => ({
       end: { as, author: KEEPER_AUTHOR, reason: '', wallMs: clock.wall() },
     })
     const set = changeSetAt(store, revision)
@@ -230,7 +246,7 @@ export class Watches implements Reconciler {
     if (rollout && !rollout.record.ended) return undefined
     if (judged.is === 'good') return end('recovered')
     const isProven = (one: { readonly modRevision: number } | undefined): boolean =>
-      readWatched(store, one?.modRevision ?? 0)?.record.result?.is === 'good'
+      verdictAt(store, one?.modRevision ?? 0, noProgress)?.is === 'good'
     return newer.every(isProven) ? end('replaced') : undefined
   }
 }

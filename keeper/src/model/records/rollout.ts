@@ -2,7 +2,7 @@
 
 import type { Authored, Verdict } from './config.js'
 import type { HealthCause } from './process.js'
-import type { Tally } from './verdict.js'
+import type { ErrorDoubt, Tally } from './verdict.js'
 
 /** The progress of a rollout in one role. */
 export interface RoleRollout {
@@ -53,6 +53,7 @@ export interface RoleRollout {
   readonly excused?: readonly string[]
   /** Set if an operator has skipped the remaining steps. */
   readonly isPromoted?: true
+  readonly errorDoubt?: ErrorDoubt | undefined
   /** The evidence at the end of the last step. */
   readonly tally?: Tally
   readonly profiles?: CanaryProfiles

@@ -1,5 +1,6 @@
 /** Records of verdicts. docs/reference/verdicts.md has their rules. */
 
+import type { RequestCounts } from '../error-periods.js'
 import type { Verdict } from './config.js'
 
 /** Why a verdict is what it is. */
@@ -19,6 +20,14 @@ export interface Tally {
   readonly sickBeforeCount: number
   readonly idleStandbys: number
   readonly errors?: string
+}
+
+/** The counts that have raised a doubt about a role's errors. It is stored, so that an election does not end it. */
+export interface ErrorDoubt {
+  readonly changed: RequestCounts
+  readonly without: RequestCounts
+  /** What is usual without an outage. */
+  readonly calm: RequestCounts
 }
 
 export interface StoredVerdict {
@@ -67,6 +76,8 @@ export interface VerdictRecord {
   readonly watchMs: number
   /** The store epoch in which it began. */
   readonly storeEpoch?: number
+  /** By role. */
+  readonly errorDoubts?: Readonly<Record<string, ErrorDoubt>>
   /** Absent during the watch. Only `inconclusive` may change later, to `good`. */
   readonly result?: StoredVerdict
   /** Why the leader has stopped looking, though the result is not `good`. */

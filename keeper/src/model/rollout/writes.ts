@@ -49,10 +49,16 @@ export function writeBeginning(
     writes.delete(recordKey(namespace, 'rollout', record.id))
 }
 
-/**
- * Replaces the progress of some roles in a rollout, provided that its record is unchanged. Adds a timeline entry with
- * the text `what` for each of these roles. If `by` is a `RolloutEnd` (it has `as`), the rollout also ends.
- */
+/** Replaces the progress of some roles in a rollout, provided that its record is unchanged. */
+export function writeParts(writes: Writes, rollout: Rollout, parts: readonly RoleRollout[], ended?: RolloutEnd): void {
+  const { record } = rollout
+  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  const roles = record.roles.map((part) => parts.find(({ role }) => role === part.role) ?? part)
+  writes.expect(key, rollout)
+  writes.put(key, 'rollout', { ...record, roles, ...(ended && { ended }) })
+}
+
+/** Also adds a timeline entry with the text `what` for each role. If `by` is a `RolloutEnd`, the rollout ends. */
 export function writeRollout(
   writes: Writes,
   rollout: Rollout,
@@ -61,10 +67,7 @@ export function writeRollout(
   by: Verdict | RolloutEnd,
 ): void {
   const { record, revision } = rollout
-  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
-  const roles = record.roles.map((part) => parts.find(({ role }) => role === part.role) ?? part)
-  writes.expect(key, rollout)
-  writes.put(key, 'rollout', { ...record, roles, ...('as' in by && { ended: by }) })
+  writeParts(writes, rollout, parts, 'as' in by ? by : undefined)
   for (const { role, names } of parts)
     writes.addToTimeline(DEFAULT_NAMESPACE, by.wallMs, {
       kind: 'rollout',
@@ -80,16 +83,10 @@ export function writeRollout(
 
 /** Stores the comparison of a role's profiles. A function that has become more expensive enters the timeline. */
 export function writeProfiles(writes: Writes, rollout: Rollout, part: RoleRollout, wallMs: number): void {
-  const { record } = rollout
   const { name, id } = part.profiles ?? {}
-  if (name !== undefined) {
-    const what = `makes ${name} more expensive: keeper profile ${part.role} --id ${id}`
-    writeRollout(writes, rollout, [part], what, { author: 'keeper', reason: '', wallMs })
-    return
-  }
-  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
-  writes.expect(key, rollout)
-  writes.put(key, 'rollout', { ...record, roles: record.roles.map((one) => (one.role === part.role ? part : one)) })
+  const what = `makes ${name} more expensive: keeper profile ${part.role} --id ${id}`
+  if (name === undefined) writeParts(writes, rollout, [part])
+  else writeRollout(writes, rollout, [part], what, { author: 'keeper', reason: '', wallMs })
 }
 
 export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {

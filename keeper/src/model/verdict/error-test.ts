@@ -10,6 +10,7 @@ import {
   rateOf,
   sumOf,
 } from '../error-periods.js'
+import type { ErrorDoubt } from '../records/verdict.js'
 
 /** The periods of one process, the oldest first. */
 export interface ProcessErrors {
@@ -20,14 +21,12 @@ export interface ProcessErrors {
   readonly changed: readonly ErrorPeriod[] | undefined
 }
 
-export interface ErrorTest {
+export interface ErrorTest extends ErrorDoubt {
   /**
    * `raised`: that cannot be chance. `suspect`: it may be. `high`: many requests fail, and the rate without the change
    * neither explains that nor blames the change.
    */
   readonly is: 'raised' | 'suspect' | 'high' | 'fine'
-  readonly changed: RequestCounts
-  readonly without: RequestCounts
 }
 
 /** A rate counts as higher if it exceeds the other times `FACTOR`, plus `MARGIN`. */
@@ -97,7 +96,7 @@ function gOf(a: RequestCounts, b: RequestCounts): number {
   return 2 * (side(a) + side(b))
 }
 
-const isHigher = (a: RequestCounts, b: RequestCounts): boolean => rateOf(a) > FACTOR * rateOf(b) + MARGIN
+export const isHigher = (a: RequestCounts, b: RequestCounts): boolean => rateOf(a) > FACTOR * rateOf(b) + MARGIN
 
 const scaled = ({ failed, all }: RequestCounts, by: number): RequestCounts => ({ failed: failed * by, all: all * by })
 
@@ -159,15 +158,15 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
     test(latest, reference) &&
     windows.some((one) => one.failed >= failuresMin && test(one, reference) && surprise(one, reference) >= G.certain)
   if (!isBeforeOutage && exceeds(without, isHigher))
-    return { is: 'raised', without, changed: isHigher(changed, without) ? changed : latest }
+    return { is: 'raised', without, calm, changed: isHigher(changed, without) ? changed : latest }
   const isAbove: typeof isHigher = (a, b) => rateOf(a) > rateOf(b)
   // From one half on, no change could double the rate.
   const isUsual = !isHigher(latest, usual) && !isHigher(usual, latest) && rateOf(latest) < 1 / FACTOR
   // The failures of an outage excuse no rise above the usual rate.
   const isHigh =
     exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, calm)) && exceeds(calm, isHigher))
-  if (!isUsual && isHigh) return { is: 'high', without, changed: latest }
+  if (!isUsual && isHigh) return { is: 'high', without, calm, changed: latest }
   const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
   const isSuspect = mayBeHigh || (isHigher(latest, without) && surprise(latest, without) >= G.suspect)
-  return isSuspect ? { is: 'suspect', without, changed: latest } : { is: 'fine', without, changed }
+  return isSuspect ? { is: 'suspect', without, calm, changed: latest } : { is: 'fine', without, calm, changed }
 }

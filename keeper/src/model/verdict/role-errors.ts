@@ -3,7 +3,8 @@
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { type ErrorPeriod, type ErrorReport, type RequestCounts, rateOf, sumOf } from '../error-periods.js'
-import { type ErrorTest, type ProcessErrors, testErrors } from './error-test.js'
+import type { ErrorDoubt } from '../records/verdict.js'
+import { type ErrorTest, isHigher, type ProcessErrors, testErrors } from './error-test.js'
 import { type Finding, hasChange, MANY, type Witness } from './types.js'
 
 export interface ErrorEvidence extends ErrorTest {
@@ -32,10 +33,21 @@ export class RoleErrors {
   readonly #known = new Map<string, Known>()
   /** The last test that was not fine. */
   #doubt: { readonly test: ErrorTest; readonly atMs: number } | undefined
+  /** The doubt of an earlier leader, who knew the time before the change. */
+  readonly #inherited: ErrorDoubt | undefined
 
-  constructor(role: string, isOfTakenBack: (wallMs: number) => boolean) {
+  constructor(role: string, isOfTakenBack: (wallMs: number) => boolean, inherited?: ErrorDoubt) {
     this.#role = role
     this.#isOfTakenBack = isOfTakenBack
+    this.#inherited = inherited
+    this.#doubt = inherited && { test: { ...inherited, is: 'high' }, atMs: 0 }
+  }
+
+  /** What the next leader must know. */
+  get doubt(): ErrorDoubt | undefined {
+    if (!this.#doubt) return undefined
+    const { changed, without, calm } = this.#inherited ?? this.#doubt.test
+    return { changed, without, calm }
   }
 
   learn(witnesses: readonly Witness[], excused: ReadonlySet<string>, nowMs: number): void {
@@ -109,7 +121,10 @@ export class RoleErrors {
 
   /** Only requests end a doubt, so a pause of the traffic does not. */
   #test(kind: ErrorReport['kind'], all: readonly Known[], nowMs: number): ErrorTest {
-    const test = testErrors(kind, all, nowMs)
+    const own = testErrors(kind, all, nowMs)
+    const inherited = own.is === 'fine' && own.without.all === 0 ? this.#inherited : undefined
+    const test: ErrorTest =
+      inherited && isHigher(own.changed, inherited.calm) ? { ...inherited, is: 'high', changed: own.changed } : own
     // A remembered rise blames nobody, because its process may have been left out since.
     const is = test.is === 'raised' ? 'high' : test.is
     if (kind === 'counts' && is !== 'fine') this.#doubt = { test: { ...test, is }, atMs: nowMs }

@@ -46,8 +46,10 @@ export function writeWatch(writes: Writes, record: Omit<VerdictRecord, 'v'>): vo
   writes.put(recordKey(DEFAULT_NAMESPACE, 'verdict', ''), 'verdict', { v: 1, ...record }, true)
 }
 
-/** Adds a result or an end, provided that the record is unchanged. */
-export function writeVerdict(writes: Writes, watched: Watched, news: Pick<VerdictRecord, 'result' | 'end'>): void {
+export type VerdictNews = Pick<VerdictRecord, 'result' | 'end' | 'errorDoubts'>
+
+/** Adds to the record, provided that it is unchanged. */
+export function writeVerdict(writes: Writes, watched: Watched, news: VerdictNews): void {
   const key = recordKey(DEFAULT_NAMESPACE, 'verdict', revisionSuffix(watched.revision))
   writes.expect(key, watched)
   writes.put(key, 'verdict', { ...watched.record, ...news })

@@ -6,7 +6,7 @@ import type { StoreReader } from '../../store/types.js'
 import { instanceOf, roleOf } from '../process.js'
 import { readRecord } from '../read.js'
 import type { ProblemKind } from '../records/problem.js'
-import type { Tally } from '../records/verdict.js'
+import type { ErrorDoubt, Tally } from '../records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { isDeployed } from '../role.js'
 import type { LiveRow } from '../status/row.js'
@@ -101,10 +101,16 @@ export class Trial {
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
     })
     baselines.learn(witnesses)
-    const errors = this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs))
+    const errors =
+      this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs), terms.errorDoubt)
     this.#errors.set(role, errors)
     errors.learn(witnesses, excused, scene.moment.nowMs)
     return witnesses.some(hasVanished) ? witnesses.map((one) => withHost(scene.store, one)) : witnesses
+  }
+
+  /** The open doubts about errors, by role. */
+  get errorDoubts(): Record<string, ErrorDoubt> {
+    return Object.fromEntries([...this.#errors].flatMap(([role, { doubt }]) => (doubt ? [[role, doubt]] : [])))
   }
 
   /** Drops what it knows of a process that is plainly well. */

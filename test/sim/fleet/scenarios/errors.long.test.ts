@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { version } from '../room.js'
-import { openScene } from './scene.js'
+import { openScene, restartKeepers } from './scene.js'
 
 const ERRORS = `errors:\n  failed: requests_total{status=~"5.."}\n  all: requests_total\n`
 const STEPS = `${ERRORS}rollout: { steps: [1], watch: 40s }`
@@ -174,6 +174,57 @@ test.each([ERRORS, STEPS])('a pause of the traffic ends no doubt, and good reque
   world.rate = 20
   await fleet.pass(200_000)
   expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
+})
+
+describe.each([
+  ['an election', (fleet) => fleet.leader.crash('kill')],
+  ['a restart of all keepers', restartKeepers],
+])('%s', (_, upset) => {
+  test.each([
+    [ERRORS, 25_000],
+    [ERRORS, 90_000],
+    [STEPS, 25_000],
+    [STEPS, 90_000],
+  ])('in a pause of the traffic ends no doubt: %#', async (roleFile, ms) => {
+    let isDown = false
+    const { fleet, world, change, verdictOn } = await open(roleFile, () => Number(isDown))
+    isDown = true
+    await fleet.pass(30_000)
+    const revision = await change(2, ms)
+    world.rate = 0
+    await fleet.pass(10_000)
+    await upset(fleet)
+    await fleet.pass(300_000)
+    expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+    isDown = false
+    world.rate = 20
+    await fleet.pass(200_000)
+    expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
+  })
+
+  test('ends no doubt about a small rise, though the time before the change is forgotten', async () => {
+    let isDown = false
+    const { fleet, change, verdictOn } = await open(ERRORS, (own) => (isDown ? 1 : own > 1 ? 0.04 : 0), { rate: 50 })
+    isDown = true
+    await fleet.pass(100_000)
+    isDown = false
+    const revision = await change(2, 300_000)
+    await upset(fleet)
+    await fleet.pass(300_000)
+    expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+  })
+})
+
+test.each([
+  [3, 20_000, { state: 'good' }],
+  [2, 5_000, wentBack],
+])('a canary that fails from version %i on leaves the change before to the others', async (from, ms, first) => {
+  const { fleet, change, verdictOn } = await open(ERRORS, (own) => (own >= from ? 0.1 : 0))
+  const before = await change(2, ms)
+  const { revision } = await fleet.apply(version(3, STEPS))
+  await fleet.pass(120_000)
+  expect(await verdictOn(before)).toMatchObject(first)
+  expect((await verdictOn(revision)).state).not.toBe('good')
 })
 
 test('a canary that always failed more than the others is compared with itself', async () => {

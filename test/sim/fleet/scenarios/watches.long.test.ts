@@ -209,6 +209,49 @@ test('the refusal of a rollout does not count against the change before it', asy
   expect([live(), verdictAt(first)]).toEqual([3, 'good proven'])
 })
 
+test.each([false, true])('a canary that crashes is no failure of the change before; election: %s', async (elects) => {
+  const { fleet, apply, file, live, reach, verdictAt } = await openCrashing((n) => n === 3)
+  const first = await apply(2)
+  await fleet.pass(5_000)
+  const second = await fleet.apply(version(3, `rollout: { steps: [1], watch: 20s }\n${file}`))
+  await fleet.until('the take-back', () => live() !== 3)
+  if (elects) fleet.leader.crash('kill')
+  await fleet.pass(3 * AFTER_WATCH_MS)
+  await reach('v1:2 v1:2 v1:2')
+  expect([verdictAt(first), verdictAt(second)]).toEqual(['good proven', 'bad failed went-back'])
+})
+
+test('a failing change goes back with the rollout that builds on it', async () => {
+  const { fleet, apply, file, reach, verdictAt } = await openCrashing((n) => n >= 2, 10_000)
+  const first = await apply(2)
+  await fleet.pass(2_000)
+  await fleet.apply(version(3, `rollout: { steps: [1], watch: 60s }\n${file}`))
+  await fleet.pass(AFTER_WATCH_MS)
+  await reach('v1:1 v1:1 v1:1')
+  expect(verdictAt(first)).toBe('bad failed went-back')
+})
+
+test('a rollout that still runs has not replaced a bad change', async () => {
+  const { fleet, verdictAt } = await open(3, (room) => room.value?.own === 2, 'takeBack: false')
+  const first = await fleet.apply(version(2, 'takeBack: false'))
+  await fleet.pass(30_000)
+  await fleet.apply(version(3, 'takeBack: false\nrollout: { steps: [1], watch: 60s }'))
+  await fleet.pass(20_000)
+  expect(verdictAt(first)).toBe('bad failed')
+})
+
+test('a canary that falls ill is no failure of the undo before', async () => {
+  const steps = 'rollout: { steps: [1], watch: 20s }'
+  const { fleet, live, verdictAt } = await open(3, (room) => room.value?.own === 3, steps)
+  await fleet.apply(version(2, steps))
+  await fleet.rolloutsEnded()
+  const [undo] = await fleet.ask('changes', 'Undo', { author: 'ann' })
+  await fleet.pass(5_000)
+  await fleet.apply(version(3, steps))
+  await fleet.pass(2 * AFTER_WATCH_MS)
+  expect([live(), verdictAt(undo)]).toEqual([1, 'good proven'])
+})
+
 test('a take-back does not overwrite a later edit', async () => {
   const { fleet, apply, live, verdictAt } = await openCrashing((n) => n >= 2, 20_000)
   const change = await apply(2)
