@@ -95,7 +95,7 @@ export class RolloutSteps implements Reconciler {
     const { old, trials } = watched
     const outside = harmOf(old.bystandersOf(store, names, moment.nowMs))
     watched.evaluated = roles.map((part) => {
-      const trial = trials.get(part.role) ?? new Trial(old)
+      const trial = trials.get(part.role) ?? new Trial(old, { [part.role]: part.errorDoubt })
       trials.set(part.role, trial)
       const evaluation = evaluate(trial, part, round, outside)
       watched.canary.advance(rollout, part, evaluation.pair, evaluation.progress.goodMs)

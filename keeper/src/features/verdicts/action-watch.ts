@@ -28,17 +28,17 @@ export class ActionWatch implements Watch {
   readonly names = new Set<string>()
   /** Empty for the shortest watch. That goes by the records alone, and so waits for no heartbeat or metric. */
   readonly tracked: ReadonlySet<string>
+  readonly trial: Trial
   readonly #record: VerdictRecord
   readonly #action: WatchedAction
   readonly #sick: ReadonlySet<string>
-  readonly #trial: Trial
 
   constructor(store: StoreReader, record: VerdictRecord, action: WatchedAction) {
     this.tracked = new Set(record.watchMs > limits.waitSteadyMs ? action.paths : [])
     this.#record = record
     this.#action = action
     this.#sick = new Set(action.sick)
-    this.#trial = new Trial(new OldProblems(store, record.wallMs))
+    this.trial = new Trial(new OldProblems(store, record.wallMs), record.errorDoubts)
   }
 
   reaches(): boolean {
@@ -66,7 +66,7 @@ export class ActionWatch implements Watch {
     const restartMs = Math.max(0, ...all.map(({ path }) => restartMsOf(scene.statuses.roleAt(path))))
     // Progress extends a process's drain and start, and a job leaves its host only when its attempt has ended.
     const isMoving = all.some((one) => one.placement?.job?.isDue || scene.statuses.of(one).health.state === 'starting')
-    const judged = this.#trial.judge(scene, {
+    const judged = this.trial.judge(scene, {
       watchMs,
       // No values are on trial, so a healthy standby is as good as a holder.
       witnesses: witnesses.flatMap((one) =>
@@ -91,7 +91,7 @@ export class ActionWatch implements Watch {
     const { watchMs, wallMs } = this.#record
     const sick = some.filter(({ path }) => this.#sick.has(path))
     const reached = { delivery: { state: 'has' }, isReached: true, isConcerned: true, reachedMs: wallMs } as const
-    return this.#trial.hear(scene, role, {
+    return this.trial.hear(scene, role, {
       sightings: some.map(({ path }) => ({ ...reached, path, wait: waitOf(path) })),
       // Without rows, no metric would ever arrive.
       statuses: new Map(some.map((one) => [one.path, { ...statuses.of(one), ...(!scene.rows && { expected: [] }) }])),

@@ -7,10 +7,9 @@ import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import type { ChangeSetRecord } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
-import type { ErrorDoubt } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { deployedPaths, readRole, restartMsOf, roleFileName, roleOfFile } from '../../model/role.js'
-import { isAtLastStep, type Rollout } from '../../model/rollout/record.js'
+import { isAtLastStep } from '../../model/rollout/record.js'
 import type { ChangedValue, Delivery, LiveRow } from '../../model/status/row.js'
 import { Concerned, namesReachedBy } from '../../model/verdict/concerned.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
@@ -34,14 +33,15 @@ export class ChangeWatch implements Watch {
   readonly id: string
   readonly names: ReadonlySet<string>
   readonly tracked = new Set<string>()
+  readonly trial: Trial
   readonly #watched: Watched
   readonly #concerned: Concerned
   readonly #old: OldProblems
-  readonly #trial: Trial
   /** The roles that it has reached so far. */
   readonly #roles = new Set<string>()
-  /** The processes that a later rollout has reached before its last step. */
+  /** The processes that a later rollout has reached before its last step, and that were not `#troubled` then. */
   readonly #canaries = new Set<string>()
+  #troubled = new Set<string>()
   /** The time in which the processes without a row of their own have been well with the change. */
   #well: { readonly sinceAt: number; readonly untilAt: number } | undefined
   /** True once all of those have had it at one look. */
@@ -53,16 +53,10 @@ export class ChangeWatch implements Watch {
     this.#concerned = new Concerned(store, namesReachedBy(store, set), watched.revision)
     this.names = set.undoes === undefined ? this.#concerned.names : new Set()
     this.#old = new OldProblems(store, set.wallMs)
-    this.#trial = new Trial(this.#old)
+    this.trial = new Trial(this.#old, watched.record.errorDoubts)
     for (const role of [...this.#concerned.names].flatMap((name) => roleOfFile(name) ?? []))
       for (const path of this.#isStepped(role) ? [] : deployedPaths(role, readRole(store, role).deploy?.count ?? 0))
         this.tracked.add(path)
-  }
-
-  /** A stored doubt stays while no process of its role is seen. */
-  get errorDoubts(): Record<string, ErrorDoubt> {
-    const unseen = Object.entries(this.#watched.record.errorDoubts ?? {}).filter(([role]) => !this.#roles.has(role))
-    return { ...Object.fromEntries(unseen), ...this.#trial.errorDoubts }
   }
 
   reaches(round: Round, role: string): boolean {
@@ -79,7 +73,7 @@ export class ChangeWatch implements Watch {
         const process = count ? undefined : statuses.processAt(path)
         return process && (process.live || process.placement || round.rows.has(path))
       })
-      return this.#trial.hear(round, role, {
+      return this.trial.hear(round, role, {
         well,
         sightings,
         terms: this.#termsOf(round, role),
@@ -92,7 +86,7 @@ export class ChangeWatch implements Watch {
     const isRestarting = witnesses.some(({ arrival, process }) => arrival === 'awaits-restart' && process.placement)
     const specs = Array.from(this.#roles, (role) => statuses.roleAt(role))
     const graceMs = Math.max(0, ...specs.map((spec) => (isRestarting ? restartMsOf(spec) : spec.startMs)))
-    const judged = this.#trial.judge(round, {
+    const judged = this.trial.judge(round, {
       witnesses,
       watchMs: record.watchMs,
       deadlineMs: isSpreading ? undefined : record.watchMs + graceMs,
@@ -104,6 +98,7 @@ export class ChangeWatch implements Watch {
     this.#hasArrived ||= !isArriving
     this.#track(witnesses, now - well.sinceAt)
     const pathsOf = (test: (one: Witness) => boolean): string[] => witnesses.filter(test).map(({ path }) => path)
+    this.#troubled = new Set(pathsOf((one) => one.troubledMs !== undefined || !!judged.doubted?.includes(one.instance)))
     const isDoubted = ({ presence }: Witness): boolean => presence === 'silent' && judged.cause === 'vanished'
     return {
       judged,
@@ -123,7 +118,7 @@ export class ChangeWatch implements Watch {
       if (!one.count && (!isWell || hasPast || !one.delivery)) this.tracked.add(one.path)
       else {
         this.tracked.delete(one.path)
-        this.#trial.forget(one.path)
+        this.trial.forget(one.path)
       }
     }
   }
@@ -142,9 +137,6 @@ export class ChangeWatch implements Watch {
       if (role === AGENT_ROLE || this.#isStepped(role)) continue
       const deliveries = paths.map((path) => this.#deliveryIn(rows.get(path), round))
       const isRead = this.#roles.has(role) || deliveries.some((one) => one && !one.isUnchanged)
-      const later = round.rollouts.filter((one) => one.revision > this.#watched.revision && one.part(role))
-      // What a rollout has caused until it went back is older sickness to a new leader.
-      const reachedMs = Math.max(this.#watched.record.wallMs, ...later.map(({ record }) => record.ended?.wallMs ?? 0))
       const some = paths.flatMap((path, at): Sighting[] => {
         const known = deliveries[at]
         const isConcerned = known
@@ -152,20 +144,24 @@ export class ChangeWatch implements Watch {
           : concerned.reachesDeployed(path, statuses.roleAt(role), isRead) || !!concerned.endWithIt(path, isRead)
         if (!known && !isConcerned && !this.tracked.has(path)) return []
         const delivery = rows.get(path)?.connected || known?.refusal ? known : undefined
+        const { wallMs: reachedMs } = this.#watched.record
         const { count } = rows.get(path) ?? {}
         return [{ path, delivery, isConcerned, count, reachedMs, isReached: true, wait: round.waitOf(path) }]
       })
       if (some.some(({ isConcerned }) => isConcerned)) this.#roles.add(role)
-      if (this.#roles.has(role)) sightings.set(role, this.#withoutCanaries(role, some, later))
+      if (this.#roles.has(role)) sightings.set(role, this.#withoutCanaries(role, some, round))
     }
     return sightings
   }
 
   /** A later rollout answers for the failures of its canaries, and the other processes show whether this change is good. */
-  #withoutCanaries(role: string, all: Sighting[], later: readonly Rollout[]): Sighting[] {
-    const early = later.find((one) => one.record.roles.some((part) => part.role === role && !isAtLastStep(part)))
+  #withoutCanaries(role: string, all: Sighting[], { rollouts }: Round): Sighting[] {
+    const early = rollouts.find(
+      ({ revision, record }) =>
+        revision > this.#watched.revision && record.roles.some((part) => part.role === role && !isAtLastStep(part)),
+    )
     for (const { path, count } of early ? all : [])
-      if (!count && early?.hasReached(role, instanceOf(path))) this.#canaries.add(path)
+      if (!count && !this.#troubled.has(path) && early?.hasReached(role, instanceOf(path))) this.#canaries.add(path)
     const others = all.filter(({ path, count }) => count || !this.#canaries.has(path))
     return others.some(({ isConcerned }) => isConcerned) ? others : all
   }
@@ -196,7 +192,6 @@ export class ChangeWatch implements Watch {
     return {
       hasRoleFile,
       awaitsHosts: hasRoleFile,
-      errorDoubt: record.errorDoubts?.[role],
       watchMs: record.watchMs,
       startMs: statuses.roleAt(role).startMs,
       // All processes have the change, so the whole of `start` would be too long an outage.

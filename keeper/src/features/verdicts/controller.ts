@@ -5,7 +5,7 @@ import { changeSetAt } from '../../model/history.js'
 import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
-import type { StoredVerdict, VerdictEnd, VerdictRecord } from '../../model/records/verdict.js'
+import type { ErrorDoubts, StoredVerdict, VerdictEnd, VerdictRecord } from '../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
 import { StatusReader } from '../../model/status/read.js'
@@ -56,7 +56,7 @@ function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
   return set && new ChangeWatch(store, watched, set)
 }
 
-const rolesOf = (doubts: VerdictRecord['errorDoubts'] = {}): Set<string> => new Set(Object.keys(doubts))
+const rolesOf = (doubts: ErrorDoubts = {}): Set<string> => new Set(Object.keys(doubts).filter((role) => doubts[role]))
 
 /** A new leader excuses failures at first, so the watch that it goes on with ends later. */
 function isOver({ wallMs, watchMs }: VerdictRecord, { moment: { nowMs, ledSinceMs } }: Round, ageMs: number): boolean {
@@ -157,7 +157,7 @@ export class Watches implements Reconciler {
     const moment = quorum.moment()
     const statuses = new StatusReader(store, moment, rows)
     const waitOf: Round['waitOf'] = (path) => deployments.waitOf(path)
-    const rollouts = readRollouts(store, DEFAULT_NAMESPACE).filter(({ revision }) => revision > since)
+    const rollouts = readRollouts(store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)
     return { store, moment, now, statuses, rows: byPath(rows), exceptions, newest, rollouts, isCurrentAt, waitOf }
   }
 
@@ -173,7 +173,7 @@ export class Watches implements Reconciler {
       const found = watched.record.result
         ? this.#laterNews(watched, judged)
         : await this.#firstNews(watched, judged, round, round.now - seen.firstAt)
-      const { errorDoubts = {} } = seen.watch
+      const { errorDoubts } = seen.watch.trial
       const areStored = isDeepStrictEqual(rolesOf(errorDoubts), rolesOf(watched.record.errorDoubts))
       if (found || !areStored) news.set(watched, { ...found, ...(!areStored && { errorDoubts }) })
     }
@@ -217,10 +217,9 @@ export class Watches implements Reconciler {
     })
     // A rollout that builds on one of them has its mistake, and would be compared with processes that fail too.
     const building = round.rollouts.filter(
-      ({ revision, record: { ended, neverGoesBack, names } }) =>
+      ({ revision, record: { neverGoesBack, names } }) =>
         isAnonymous &&
         revision > failing.revision &&
-        !ended &&
         !neverGoesBack &&
         names.some((name) => blamed.some((watch) => watch.names.has(name))),
     )

@@ -1,10 +1,10 @@
 /** What the leader's watches share in one round. */
 
-import type { VerdictRecord } from '../../model/records/verdict.js'
 import type { Rollout } from '../../model/rollout/record.js'
 import type { LiveRow } from '../../model/status/row.js'
 import type { Scene } from '../../model/verdict/look.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
+import type { Trial } from '../../model/verdict/trial.js'
 import type { Wait } from '../../model/verdict/types.js'
 
 export interface Round extends Scene {
@@ -13,7 +13,7 @@ export interface Round extends Scene {
   readonly exceptions: ReadonlySet<string>
   /** By config: the revision of the newest change that is being watched and is no undo. */
   readonly newest: ReadonlyMap<string, number>
-  /** The rollouts that are newer than the oldest open watch, the newest first. */
+  /** The running rollouts. */
   readonly rollouts: readonly Rollout[]
   isCurrentAt(revision: number): boolean
   waitOf(path: string): Wait | undefined
@@ -27,7 +27,7 @@ export interface Watch {
   readonly names: ReadonlySet<string>
   /** The id of the change set that a take-back would undo. A restart and a drain have none. */
   readonly id?: string
-  readonly errorDoubts?: VerdictRecord['errorDoubts']
+  readonly trial: Pick<Trial, 'errorDoubts'>
   judge(round: Round): WatchProgress
   /** True if processes of the role have its change. */
   reaches(round: Round, role: string): boolean

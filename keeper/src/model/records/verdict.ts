@@ -30,6 +30,9 @@ export interface ErrorDoubt {
   readonly calm: RequestCounts
 }
 
+/** By role. */
+export type ErrorDoubts = Readonly<Record<string, ErrorDoubt | undefined>>
+
 export interface StoredVerdict {
   readonly is: 'good' | 'bad' | 'inconclusive'
   readonly cause: Cause
@@ -76,8 +79,7 @@ export interface VerdictRecord {
   readonly watchMs: number
   /** The store epoch in which it began. */
   readonly storeEpoch?: number
-  /** By role. */
-  readonly errorDoubts?: Readonly<Record<string, ErrorDoubt>>
+  readonly errorDoubts?: ErrorDoubts
   /** Absent during the watch. Only `inconclusive` may change later, to `good`. */
   readonly result?: StoredVerdict
   /** Why the leader has stopped looking, though the result is not `good`. */

@@ -29,7 +29,7 @@ export interface Scene {
   readonly statuses: StatusReader
 }
 
-export interface Terms extends LookTerms, Times, Pick<RoleRollout, 'unhealthy' | 'excused' | 'errorDoubt'> {}
+export interface Terms extends LookTerms, Times, Pick<RoleRollout, 'unhealthy' | 'excused'> {}
 
 export interface LookTerms extends Pick<RoleRollout, 'mustJoin'> {
   /** True if the change has the role's file. */

@@ -6,7 +6,7 @@ import type { StoreReader } from '../../store/types.js'
 import { instanceOf, roleOf } from '../process.js'
 import { readRecord } from '../read.js'
 import type { ProblemKind } from '../records/problem.js'
-import type { ErrorDoubt, Tally } from '../records/verdict.js'
+import type { ErrorDoubts, Tally } from '../records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { isDeployed } from '../role.js'
 import type { LiveRow } from '../status/row.js'
@@ -57,6 +57,7 @@ type Given = Omit<Evidence, 'stepMs' | 'isRecovering' | 'errors' | 'doubtMs' | '
 
 export class Trial {
   readonly #old: OldProblems
+  readonly #inherited: ErrorDoubts
   readonly #memories = new Map<string, Memory>()
   readonly #baselines = new Map<string, Baselines>()
   readonly #errors = new Map<string, RoleErrors>()
@@ -68,8 +69,10 @@ export class Trial {
   /** Until when most processes had not recovered. A later failure is a process's own. */
   #unwellAt = Number.NEGATIVE_INFINITY
 
-  constructor(old: OldProblems) {
+  /** `inherited` are the stored doubts of an earlier leader. */
+  constructor(old: OldProblems, inherited: ErrorDoubts = {}) {
     this.#old = old
+    this.#inherited = inherited
   }
 
   /** Looks at these processes of a role, and returns what each says. */
@@ -102,15 +105,14 @@ export class Trial {
     })
     baselines.learn(witnesses)
     const errors =
-      this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs), terms.errorDoubt)
+      this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs), this.#inherited[role])
     this.#errors.set(role, errors)
     errors.learn(witnesses, excused, scene.moment.nowMs)
     return witnesses.some(hasVanished) ? witnesses.map((one) => withHost(scene.store, one)) : witnesses
   }
 
-  /** The open doubts about errors, by role. */
-  get errorDoubts(): Record<string, ErrorDoubt> {
-    return Object.fromEntries([...this.#errors].flatMap(([role, { doubt }]) => (doubt ? [[role, doubt]] : [])))
+  get errorDoubts(): ErrorDoubts {
+    return { ...this.#inherited, ...Object.fromEntries(Array.from(this.#errors, ([role, { doubt }]) => [role, doubt])) }
   }
 
   /** Drops what it knows of a process that is plainly well. */

@@ -240,6 +240,15 @@ test('a rollout that still runs has not replaced a bad change', async () => {
   expect(verdictAt(first)).toBe('bad failed')
 })
 
+test('a process that fails with a change is not excused by becoming a canary', async () => {
+  const { fleet, verdictAt } = await open(8, (room) => room.name === 'room-0' && room.value?.own > 1)
+  const first = await fleet.apply(version(2, ''))
+  await fleet.pass(20_000)
+  await fleet.apply(version(3, 'rollout: { steps: [1], watch: 120s }'))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(first)).toBe('inconclusive lone-failure')
+})
+
 test('a canary that falls ill is no failure of the undo before', async () => {
   const steps = 'rollout: { steps: [1], watch: 20s }'
   const { fleet, live, verdictAt } = await open(3, (room) => room.value?.own === 3, steps)
