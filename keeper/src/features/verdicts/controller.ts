@@ -192,7 +192,7 @@ export class Watches implements Reconciler {
     const result = resultOf(judged, is, this.#options.clock.wall())
     if (is !== 'bad' || !this.#goesBack(watched)) return { result }
     try {
-      await this.#options.configs.takeBack(this.#blamedWith(watched, result, round), result, termCondition(this.#scope))
+      await this.#takeBack(watched, result, round)
       return undefined
     } catch (error) {
       if (!(error instanceof KeeperError) || error.kind.retry || error.code === 'E_CONFLICT') throw error
@@ -209,21 +209,28 @@ export class Watches implements Reconciler {
   }
 
   /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
-  #blamedWith(failing: Watched, { cause, role }: StoredVerdict, round: Round): string[] {
-    const isAnonymous = cause === 'failed' || cause === 'errors'
+  #takeBack(failing: Watched, result: StoredVerdict, round: Round): Promise<unknown> {
+    const { configs } = this.#options
+    const isAnonymous = result.cause === 'failed' || result.cause === 'errors'
     const blamed = [...this.#open.values()].flatMap(({ watched, seen }) => {
-      const isSuspect = isAnonymous && this.#goesBack(watched) && seen?.watch.reaches(round, role)
+      const isSuspect = isAnonymous && this.#goesBack(watched) && seen?.watch.reaches(round, result.role)
       return seen && (watched.revision === failing.revision || isSuspect) ? seen.watch : []
     })
-    // A rollout that builds on one of them has its mistake, and would be compared with processes that fail too.
-    const building = round.rollouts.filter(
+    // A rollout that builds on them goes first. It may have their mistake, and would be compared with failing processes.
+    const building = round.rollouts.find(
       ({ revision, record: { neverGoesBack, names } }) =>
         isAnonymous &&
         revision > failing.revision &&
         !neverGoesBack &&
         names.some((name) => blamed.some((watch) => watch.names.has(name))),
     )
-    return [...building.map(({ record }) => record.id), ...blamed.flatMap(({ id }) => id ?? [])]
+    const ids = building ? [building.record.id] : blamed.flatMap(({ id }) => id ?? [])
+    const reason = `it builds on r${failing.revision}, which fails: ${result.reason}`
+    return configs.takeBack(
+      ids,
+      building ? { ...result, reason, tally: undefined } : result,
+      termCondition(this.#scope),
+    )
   }
 
   /** After its watch a change never goes back, but its processes may still prove it, or recover. */

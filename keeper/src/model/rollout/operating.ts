@@ -3,6 +3,7 @@
  * does not wait for a rollout, and is not reverted with one.
  */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { ConfigRecord } from '../records/config.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../role.js'
 import type { Change, Draft, StagingView } from './staging.js'
@@ -15,6 +16,14 @@ const rolledOutPartOf = ({ deploy }: RoleSpec): string =>
 export function differInOperatingKeys(a: ConfigRecord, b: ConfigRecord, blob: StagingView['blob']): boolean {
   if (roleOfFile(a.name) === undefined || a.removed || b.removed) return false
   return rolledOutPartOf(decodeRole(a, blob)) === rolledOutPartOf(decodeRole(b, blob))
+}
+
+/** True for a role file that changes only `rollout` or `takeBack`, on which no process depends. */
+export function concernsOnlyLaterChanges({ record, before, rotatedAt }: Draft, blob: StagingView['blob']): boolean {
+  if (!before || rotatedAt || !differInOperatingKeys(record, before.record, blob)) return false
+  const [now, earlier] = [decodeRole(record, blob), decodeRole(before.record, blob)]
+  const { hasRollout, takesBack, steps, watchMs } = now
+  return isDeepStrictEqual(now, { ...earlier, hasRollout, takesBack, steps, watchMs })
 }
 
 /**

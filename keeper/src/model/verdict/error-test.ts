@@ -167,6 +167,13 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
     exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, calm)) && exceeds(calm, isHigher))
   if (!isUsual && isHigh) return { is: 'high', without, calm, changed: latest }
   const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
+  // Too few requests clear no change of a role that was failing, unless they show that this has ended.
+  const isUnproven =
+    changed.all < limits.errorRequestsMin &&
+    isHigher(without, problemLevel) &&
+    surprise(without, problemLevel) >= G.certain &&
+    (changed.all * rateOf(without) < failuresMin || rateOf(latest.all > 0 ? latest : changed) >= 1 / FACTOR)
+  if (isUnproven) return { is: 'suspect', without, calm, changed }
   const isSuspect = mayBeHigh || (isHigher(latest, without) && surprise(latest, without) >= G.suspect)
   return isSuspect ? { is: 'suspect', without, calm, changed: latest } : { is: 'fine', without, calm, changed }
 }

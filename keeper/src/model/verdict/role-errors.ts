@@ -131,7 +131,8 @@ export class RoleErrors {
     else if (this.#doubt) {
       const { test: doubted, atMs } = this.#doubt
       const since = sumOf(all.flatMap(({ changed = [] }) => changed.filter(({ toMs }) => toMs > atMs)))
-      if (since.all < Math.min(doubted.changed.all, limits.errorRequestsMin)) return doubted
+      const needed = Math.min(Math.max(doubted.changed.all, limits.errorFailuresMin), limits.errorRequestsMin)
+      if (since.all < needed) return doubted
       this.#doubt = undefined
     }
     return test

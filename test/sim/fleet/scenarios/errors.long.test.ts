@@ -101,6 +101,15 @@ describe.each([
     expect(await judge(2, 90_000)).toMatchObject({ state: 'inconclusive' })
   })
 
+  test.each([0, 0.1])('is not good if an outage leaves it %d requests a second', async (rate) => {
+    let isDown = false
+    const { fleet, world, judge } = await open(roleFile, () => Number(isDown))
+    isDown = true
+    await fleet.pass(40_000)
+    world.rate = rate
+    expect(await judge(2, 300_000)).toMatchObject({ state: 'inconclusive' })
+  })
+
   test('is good right after an outage if nothing fails', async () => {
     let isDown = false
     const { fleet, judge } = await open(roleFile, () => Number(isDown))
@@ -202,6 +211,22 @@ describe.each([
     expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
   })
 
+  test.each([ERRORS, STEPS])('makes no change good whose last requests before it failed: %#', async (roleFile) => {
+    let isDown = false
+    const { fleet, world, change, verdictOn } = await open(roleFile, () => Number(isDown))
+    isDown = true
+    await fleet.pass(80_000)
+    world.rate = 0
+    const revision = await change(2, 3_000)
+    await upset(fleet)
+    await fleet.pass(300_000)
+    expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
+    isDown = false
+    world.rate = 20
+    await fleet.pass(200_000)
+    expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
+  })
+
   test('ends no doubt about a small rise, though the time before the change is forgotten', async () => {
     let isDown = false
     const { fleet, change, verdictOn } = await open(ERRORS, (own) => (isDown ? 1 : own > 1 ? 0.04 : 0), { rate: 50 })
@@ -224,7 +249,8 @@ test.each([
   const { revision } = await fleet.apply(version(3, STEPS))
   await fleet.pass(120_000)
   expect(await verdictOn(before)).toMatchObject(first)
-  expect((await verdictOn(revision)).state).not.toBe('good')
+  const reason = expect.stringMatching(from === 2 ? `^it builds on r${before}, which fails: errors` : /^errors/)
+  expect(await verdictOn(revision)).toMatchObject({ ...wentBack, reason })
 })
 
 test('a canary that always failed more than the others is compared with itself', async () => {

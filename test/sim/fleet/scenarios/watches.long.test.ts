@@ -249,6 +249,17 @@ test('a process that fails with a change is not excused by becoming a canary', a
   expect(verdictAt(first)).toBe('inconclusive lone-failure')
 })
 
+test('a change of only `rollout` and `takeBack` is not blamed for the crashes that follow it', async () => {
+  let isDown = false
+  const { fleet, file, all, verdictAt } = await openCrashing(() => isDown)
+  const change = await fleet.apply(version(1, `takeBack: false\nrollout: { watch: 20s }\n${file}`))
+  await fleet.pass(5_000)
+  isDown = true
+  for (const room of all) room.service.exit(1)
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(change)).toBe('good untried')
+})
+
 test('a canary that falls ill is no failure of the undo before', async () => {
   const steps = 'rollout: { steps: [1], watch: 20s }'
   const { fleet, live, verdictAt } = await open(3, (room) => room.value?.own === 3, steps)

@@ -4,7 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { StoredVerdict, VerdictRecord } from '../../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
-import { differInOperatingKeys } from '../../../model/rollout/operating.js'
+import { concernsOnlyLaterChanges, differInOperatingKeys } from '../../../model/rollout/operating.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { concerns, roleSpecsOf } from '../../../model/touches/subjects.js'
 import { untried, writeVerdict, writeWatch } from '../../../model/verdict/stored.js'
@@ -45,9 +45,10 @@ export function writeChangeWatch(
   const keptNames = change.drafts.filter(isKept).map(({ record }) => record.name)
   const hasEarlier = change.drafts.some((draft) => draft.before && !draft.before.record.removed && !isKept(draft))
   const steppedRoles = staging && !staging.isAtOnce ? staging.roles.map(({ role }) => role) : []
+  const effective = change.drafts.filter((draft) => !concernsOnlyLaterChanges(draft, blobsIn(view, change)))
   // An instance that is stopped has no touch, but is meant to run the change.
   const deployed = roleSpecsOf(view, change.drafts, blobsIn(view, change)).flatMap(({ role, after }) =>
-    after.deploy && change.drafts.some(concerns(role)) ? role : [],
+    after.deploy && effective.some(concerns(role)) ? role : [],
   )
   const isWatched = (role: string): boolean => !steppedRoles.includes(role)
   const hasProcesses = deployed.some(isWatched) || change.touches.touched.some(({ subject }) => isWatched(subject.role))
