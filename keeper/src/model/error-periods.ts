@@ -1,7 +1,6 @@
 /** A process's failed requests in the last minutes, as its keeper remembers and reports them. */
 
 import { limits } from '../base/limits.js'
-import type { ErrorSelectors } from './role.js'
 
 export interface RequestCounts {
   readonly failed: number
@@ -25,8 +24,6 @@ export interface ErrorReport {
   /** Why the newest report had no counts. */
   readonly fault?: string | undefined
 }
-
-export const keyOfSelectors = ({ failed, all }: ErrorSelectors): string => `${failed} ${all}`
 
 /** A value of `Life.errors`, and since when it holds by the monotonic clock. */
 export interface Share {

@@ -58,6 +58,8 @@ export interface ErrorSelectors {
   readonly all: string
 }
 
+export const keyOfSelectors = ({ failed, all }: ErrorSelectors): string => `${failed} ${all}`
+
 export interface RoleSpec {
   /** Undefined: every instance is active. */
   readonly slots: number | undefined

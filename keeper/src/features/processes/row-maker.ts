@@ -2,17 +2,10 @@
 
 import type { ProcessUsage } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import {
-  type ErrorReport,
-  keyOfSelectors,
-  latestOf,
-  rateOf,
-  rateOfShare,
-  reportOfShares,
-} from '../../model/error-periods.js'
+import { type ErrorReport, latestOf, rateOf, rateOfShare, reportOfShares } from '../../model/error-periods.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { decodeRole, type RoleSpec, roleFileName } from '../../model/role.js'
+import { decodeRole, keyOfSelectors, type RoleSpec, roleFileName } from '../../model/role.js'
 import { desiredConfig, readRollout } from '../../model/rollout/record.js'
 import { labelsOfPath } from '../../model/selector.js'
 import { type ExpectedMetric, REQUEST_COUNT, UNCOUNTED } from '../../model/status/expect.js'

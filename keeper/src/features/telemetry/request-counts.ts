@@ -1,8 +1,8 @@
 /** Turns the totals that a process reports for its role's `errors` into the requests of each period. */
 
 import type { MetricReading__Output } from '@keeper/proto'
-import { keyOfSelectors, rateOf, sumOf, withPeriod } from '../../model/error-periods.js'
-import type { ErrorSelectors } from '../../model/role.js'
+import { rateOf, sumOf, withPeriod } from '../../model/error-periods.js'
+import { type ErrorSelectors, keyOfSelectors } from '../../model/role.js'
 import type { Readings } from '../../model/samples.js'
 import { workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'

@@ -190,8 +190,10 @@ describe.each([
   ['a restart of all keepers', restartKeepers],
 ])('%s', (_, upset) => {
   test.each([
+    [ERRORS, 0],
     [ERRORS, 25_000],
     [ERRORS, 90_000],
+    [STEPS, 0],
     [STEPS, 25_000],
     [STEPS, 90_000],
   ])('in a pause of the traffic ends no doubt: %#', async (roleFile, ms) => {
@@ -202,22 +204,6 @@ describe.each([
     const revision = await change(2, ms)
     world.rate = 0
     await fleet.pass(10_000)
-    await upset(fleet)
-    await fleet.pass(300_000)
-    expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
-    isDown = false
-    world.rate = 20
-    await fleet.pass(200_000)
-    expect(await verdictOn(revision)).toMatchObject({ state: 'good' })
-  })
-
-  test.each([ERRORS, STEPS])('makes no change good whose last requests before it failed: %#', async (roleFile) => {
-    let isDown = false
-    const { fleet, world, change, verdictOn } = await open(roleFile, () => Number(isDown))
-    isDown = true
-    await fleet.pass(80_000)
-    world.rate = 0
-    const revision = await change(2, 3_000)
     await upset(fleet)
     await fleet.pass(300_000)
     expect(await verdictOn(revision)).toMatchObject({ state: 'inconclusive' })
