@@ -35,7 +35,11 @@ const service = `import cluster from 'node:cluster'
     if (flags.includes('listens')) process.on('SIGTERM', () => say('handles it'))
     keeper.run({ start: () => say('starts as', process.pid), drain: () => say('drains'), stop: () => say('stops') })
     if (flags.includes('ballast')) globalThis.ballast = Buffer.alloc(150e6, 1)
-    if (flags.includes('reforks')) setInterval(() => /^exit/.test(app.value.text) && process.exit(+app.value.text[5]), 1_000 + 300 * (id % 3))
+    // If all ended, the instance would count as sick before the next change.
+    const ends = ({ text }) => text === 'exit 3' || (text === 'exit 0' && id !== 3)
+    if (flags.includes('reforks')) setInterval(() => ends(app.value) && process.exit(+app.value.text[5]), 1_000 + 300 * (id % 3))
+    const crashInStep = () => app.value.text === 'crash' && setTimeout(process.exit, 3_000 - (Date.now() % 2_000), 3)
+    if (flags.includes('together')) { app.onUpdate(crashInStep); crashInStep() }
     process.send?.('up')
   }`
 
@@ -179,6 +183,16 @@ test.each([[[]], [['primary']]])(
     expect(await publish(role, 'new')).toMatchObject({ code: 0 })
   },
 )
+
+test.each([[[]], [['primary']]])('workers that all crash at once take their change back: %j', async (flags) => {
+  const role = `together${flags.length}`
+  const { isUp } = await started(role, ['reforks', 'together', ...flags])
+  await isUp(3)
+  await writeTree(site.folder, { [`config/shop/${role}.json`]: JSON.stringify({ text: 'crash' }) })
+  await site.apply({})
+  await expect.poll(async () => (await site.keeper('get', `shop/${role}`)).stdout).toContain('old')
+  expect(await publish(role, 'old')).toMatchObject({ code: 0 })
+})
 
 test('the other workers get a change while the lead hangs, and one that hangs makes the instance unhealthy', async () => {
   const { said, row, isUp, pidOf } = await started('hung')

@@ -39,6 +39,8 @@ export class Lead implements Tap {
   #total: ClientFrame | undefined
   #crashesFolder: string | undefined
   #isCrashing = false
+  /** The configs that it follows for the workers. */
+  #followed: ReadonlySet<string> = new Set()
   #cancelRecovery: CancelTimer = () => {}
   #life: Life = {}
   #orders: Pick<ServerFrame__Output, 'assignment'> = {}
@@ -147,7 +149,9 @@ export class Lead implements Tap {
     const { configs, applier, session, identity } = this.client
     for (const [pid, { send }] of this.#peers) if (!send && !isAlive(pid)) this.#peers.delete(pid)
     const wanted = [...[...this.#peers.values()].flatMap(({ report }) => report.configs), ...this.#fatal]
-    configs.followForWorkers(new Set(wanted.map(({ name }) => name)))
+    // Otherwise the keepers would see the instance fail without the change that has ended its workers.
+    this.#followed = new Set([...(this.#isCrashing ? this.#followed : []), ...wanted.map(({ name }) => name)])
+    configs.followForWorkers(this.#followed)
     const pids = [...this.#peers.keys()]
     const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
     if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
