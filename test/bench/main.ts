@@ -12,11 +12,11 @@ import { crowdBench } from './crowd/bench.js'
 import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
 import { farBench } from './far.js'
+import { fleetBench } from './fleet/bench.js'
 import { goBench } from './go.js'
 import { largeBench } from './large.js'
 import { onProductionNode } from './on-production-node.js'
 import { pausesBench } from './pauses.js'
-import { planBench } from './plan.js'
 import { pollsBench } from './polls.js'
 import { profileTool } from './profile.js'
 import { profilesBench } from './profiles.js'
@@ -48,7 +48,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   edit: editBench,
   large: largeBench,
   far: farBench,
-  plan: planBench,
+  fleet: fleetBench,
   repository: repositoryBench,
   rollout: rolloutBench,
   watch: watchBench,
@@ -90,7 +90,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper
   large      a value of megabytes of which a line changes
   far        the round trips that each kind of large message takes
-  plan       a plan, an apply and its wait, with thousands of live processes
+  fleet      a change until thousands of Go processes have confirmed it, beside etcd; whole commands meanwhile
   repository check, plan and apply of 300 or 3,000 configs with schemas, beside other sources, near and far
   rollout    the way back after a refusal, and the leader during ten steps
   watch      the leader while it watches a change without steps

@@ -34,7 +34,7 @@ ${releaseHelp}
   --pace MS         between the warm updates (500)
   --busy N          N programs that only use a processor run beside the warm updates. LOST counts how often a session lost
                     its server, CURRENT the sessions that heard of the last update.
-  --reach N         N members share the sessions, as in the bench plan. It reports only the time until the last session has
+  --reach N         N members share the sessions, as in the bench fleet. It reports only the time until the last session has
                     the value, for the first --updates after the joins.
   --idle            no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
                     With --sessions 0 the servers of a round rest at the same time.

@@ -3,7 +3,10 @@ package main
 import (
 	"context"
 	"crypto/tls"
+	"encoding/json"
 	"fmt"
+	"log"
+	"strconv"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -39,10 +42,11 @@ func joinEtcd(given generator.Spec, index int, secure *tls.Config, counts *gener
 	if config.Count == 0 {
 		return fmt.Errorf("etcd has no key %s", configKey)
 	}
-	created := <-client.Watch(ctx, configKey, clientv3.WithRev(config.Header.Revision+1), clientv3.WithCreatedNotify())
-	if !created.Created {
+	updates := client.Watch(ctx, configKey, clientv3.WithRev(config.Header.Revision+1), clientv3.WithCreatedNotify())
+	if created := <-updates; !created.Created {
 		return fmt.Errorf("etcd made no watch: %w", created.Err())
 	}
+	go follow(client, updates, fmt.Sprintf("%sroom-%d", confirmedPrefix, index), counts)
 	counts.Joined(func() string { return endpoint })
 	// clientv3 stops renewing if the first answer takes 5 s, as it can in a crowd. The lease itself outlives that.
 	if _, isRenewed := <-renewals; !isRenewed {
@@ -54,4 +58,27 @@ func joinEtcd(given generator.Spec, index int, secure *tls.Config, counts *gener
 	}
 	counts.Change(func(r *generator.Report) { r.Lost++ })
 	return nil
+}
+
+// follow decodes each new value, as Keeper's SDK does. If the value asks for it, it confirms by a put of its own key.
+func follow(client *clientv3.Client, updates clientv3.WatchChan, key string, counts *generator.Tally) {
+	for update := range updates {
+		for _, event := range update.Events {
+			var room struct {
+				Payload string
+				Seq     int
+				Confirm bool
+			}
+			if err := json.Unmarshal(event.Kv.Value, &room); err != nil {
+				log.Fatal(err)
+			}
+			counts.Change(func(r *generator.Report) { r.Updated, r.LastValueAt = r.Updated+1, generator.Now() })
+			if !room.Confirm {
+				continue
+			}
+			if _, err := client.Put(context.Background(), key, strconv.Itoa(room.Seq)); err != nil {
+				log.Print(err)
+			}
+		}
+	}
 }

@@ -19,6 +19,9 @@ const (
 	configPath = "/push-room"
 )
 
+// The bench watches the keys below it.
+const confirmedPrefix = "confirmed/"
+
 func main() {
 	counts := new(generator.Tally)
 	joins := map[string]func(generator.Spec, int, *tls.Config, *generator.Tally) error{
