@@ -68,12 +68,13 @@ export class ConfigReader {
   /** The base and the overlay files that parsed. */
   readonly #written: WrittenFile[] = []
 
-  constructor(group: ConfigGroup, context: ConfigContext) {
+  /** `hasPassed`: these files have compiled without a finding in their schema, so only references can change a value. */
+  constructor(group: ConfigGroup, context: ConfigContext, hasPassed = false) {
     this.group = group
     this.#context = context
     this.findings = groupProblems(group)
     const schemaFile = group.schemas[0] ?? builtInSchema(group.name)
-    const compiled = schemaFile && this.#readSchema(schemaFile)
+    const compiled = schemaFile && this.#readSchema(schemaFile, hasPassed)
     if (schemaFile && compiled) this.findings.push(...inFile(schemaFile.file.path, compiled.issues))
     this.schema = compiled?.schema
     this.isSchemaBroken = schemaFile !== undefined && this.schema === undefined
@@ -228,10 +229,21 @@ export class ConfigReader {
     }
   }
 
-  #readSchema({ file }: GroupFile): SchemaResult {
-    this.#context.onProgress(file.path)
+  #readSchema({ file }: GroupFile, hasPassed: boolean): SchemaResult {
+    const { onProgress, schemas } = this.#context
+    onProgress(file.path)
     const decoded = decodeSource(file.bytes)
-    return 'text' in decoded ? this.#context.schemas.compile(decoded.text) : { issues: [decoded.issue] }
+    if (!('text' in decoded)) return { issues: [decoded.issue] }
+    return hasPassed ? schemas.compileAgain(decoded.text, () => this.#keysWithRefs()) : schemas.compile(decoded.text)
+  }
+
+  /** The top-level keys that a reference may change. Undefined if that may be any. */
+  #keysWithRefs(): Set<string> | undefined {
+    const values = [this.base?.value ?? null, ...this.overlays.map(({ value }) => value)]
+    if (!values.every(isObject) || (this.schema && refsOfDefaults(this.schema).length > 0)) return undefined
+    const keys = new Set<string>()
+    for (const [key, part] of values.flatMap(Object.entries)) refsIn(part, '', () => keys.add(key))
+    return keys
   }
 
   #writtenRefs(): WrittenRef[] {

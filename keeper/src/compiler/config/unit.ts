@@ -99,10 +99,12 @@ export class ConfigUnit {
     const names = [...cycle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
     // A result with errors is never reused, because an error names the line of a referenced value, which may move.
     if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return false
+    const schemaPath = this.group.schemas[0]?.file.path
+    const hasPassed = !!this.#result?.config && this.#result.diagnostics.every(({ file }) => file !== schemaPath)
     // Clear the result first, so that a stale one does not remain if compiling throws.
     this.#result = undefined
     this.#targets = names
-    const reader = this.#reader ?? new ConfigReader(this.group, this.#context)
+    const reader = this.#reader ?? new ConfigReader(this.group, this.#context, hasPassed && !!schemaPath)
     this.#result = compileConfig(reader, this.#context, { targets, cycle, results })
     this.#reader = undefined
     return true

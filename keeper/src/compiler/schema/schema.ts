@@ -10,6 +10,7 @@ import { applyUnits, usesUnits, withUnitDefaults } from './convert.js'
 import { divides, exactErrors, useExactNumbers, withStandIns } from './exact-numbers.js'
 import { INT64 } from './int64.js'
 import { faultsOf, type SchemaFault } from './messages.js'
+import { narrowed } from './narrowed.js'
 import { unknownWords } from './unknown-words.js'
 import { quietKeyword, thriftyOptions, type Validators, validatorsOf } from './validators.js'
 import { dataKeywords, namingKeywords } from './walk.js'
@@ -39,6 +40,7 @@ const draft07 = /^https?:\/\/json-schema\.org\/draft-07\/schema#?$/
 const draft2020 = /^https?:\/\/json-schema\.org\/draft\/2020-12\/schema#?$/
 /** An Ajv instance keeps the unknown formats of every schema that it compiled, so it is replaced after this many. */
 const schemasPerInstance = 2_000
+const narrowedMax = 16
 
 /**
  * Compiles schemas of draft-07 and 2020-12 (the default). Nothing is ever fetched. Files with the same text share a
@@ -46,6 +48,8 @@ const schemasPerInstance = 2_000
  */
 export class SchemaCompiler {
   readonly #known = new LRUCache<string, SchemaResult>({ maxSize: limits.knownSchemaChars, sizeCalculation: sizeOf })
+  /** By the text of a narrowed schema, because many configs may share one. */
+  readonly #narrowed = new LRUCache<string, Validators>({ max: narrowedMax })
   readonly #instances = new Map<string, { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
   /** Compiles the text of a schema file. */
@@ -53,6 +57,30 @@ export class SchemaCompiler {
     const result = this.#known.get(text) ?? this.#read(text)
     this.#known.set(text, result)
     return result
+  }
+
+  /**
+   * As `compile`, for a schema without any issue, and for values that have passed it except in the top-level keys
+   * `changing`. Those are asked for at the first check. Compiling the rest would take most of the time.
+   */
+  compileAgain(text: string, changing: () => ReadonlySet<string> | undefined): SchemaResult {
+    const source = this.#known.has(text) || text.includes(INT64) ? undefined : parseJson(text).value
+    if (!isObject(source) || hasBigInt(source)) return this.compile(text)
+    const { $id: _, $schema: dialect, ...schema } = source
+    const hasUnits = usesUnits(schema)
+    const prepared = (hasUnits ? withUnitDefaults(copy(schema)) : schema) as JsonObject
+    let validators: Validators | undefined
+    const compile = (): Validators => {
+      const keys = changing()
+      const part = keys ? narrowed(prepared, keys) : prepared
+      const draft = draftOf(String(dialect)) ?? '2020'
+      const key = draft + JSON.stringify(part)
+      const made = this.#narrowed.get(key) ?? validatorsOf(this.#instance(draft, false).ajv, part)
+      this.#narrowed.set(key, made)
+      return made
+    }
+    const lazy = (): Validators => (validators ??= compile())
+    return { schema: configSchema(source, hasUnits ? prepared : undefined, lazy, false), issues: [] }
   }
 
   #read(text: string): SchemaResult {
@@ -85,7 +113,7 @@ export class SchemaCompiler {
         .filter((message) => !unknown.some(({ word }) => message.endsWith(JSON.stringify(word))))
         .map((message): Issue => ({ severity: 'warning', rule: 'schema/strict', message }))
       return {
-        schema: configSchema(source, hasUnits ? prepared : undefined, validators, isExact),
+        schema: configSchema(source, hasUnits ? prepared : undefined, () => validators, isExact),
         issues: [...unknown.flatMap(({ issue }) => issue ?? []), ...issues],
       }
     } catch (thrown) {
@@ -156,11 +184,12 @@ const endlessRecursion: SchemaFault = {
 function configSchema(
   source: Json,
   unitSchema: Json | undefined,
-  { quiet, full }: Validators,
+  validators: () => Validators,
   isExact: boolean,
 ): ConfigSchema {
   const hasDefaults = hasKey(source, 'default')
   const errorsOf = (value: Json, areWanted: boolean): ErrorObject[] => {
+    const { quiet, full } = validators()
     // Under any schema a bigint counts as an integer, so that only `int64Faults` reports a missing format.
     if (isExact || hasBigInt(value)) return exactErrors(full(), value)
     // A default that the first run fills in could hide an error from the second.

@@ -203,3 +203,16 @@ test('after another source, and in another worker, a known config is not compile
   expect(await worker({ cache, labels }).compile(good)).toEqual(compileTree(good, { labels }))
   expect(added).toEqual([2, 1, 1, 0, 2])
 })
+
+test.each(['7', '-1', 'text'])('a new thread checks the referenced value %s as a first compile does', async (port) => {
+  const properties = { port: { type: 'integer', minimum: 0 }, wait: { type: 'integer', unit: 'ms', default: '2s' } }
+  const withPort = (value: string) =>
+    tree({
+      '_shared/redis.yaml': `port: ${value}`,
+      'push/room.yaml': `port: "$\{ref:_shared/redis#/port}"\nname: a`,
+      'push/room.schema.json': JSON.stringify({ properties: { ...properties, name: { type: 'string' } } }),
+    })
+  const cache = new ResultCache()
+  expect(await worker({ cache }).compile(withPort('1'))).toMatchObject({ ok: true })
+  expect(await worker({ cache }).compile(withPort(port))).toEqual(compileTree(withPort(port)))
+})
