@@ -16,7 +16,8 @@ const controls = /(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu
 export const safeLines = (text: string): string => text.replace(controls, '\uFFFD')
 
 /** As `safeLines`, but breaks and tabs become a space, so that the text adds no row and no column. */
-export const safeLine = (text: string): string => safeLines(text.replace(/[\t\r\n\u2028\u2029]\s*/g, ' '))
+export const safeLine = (text: string): string =>
+  /^[ -~]*$/.test(text) ? text : safeLines(text.replace(/[\t\r\n\u2028\u2029]\s*/g, ' '))
 
 /** JSON of the same value, with escapes for the controls that `JSON.stringify` leaves. */
 export const safeJson = (json: string): string =>

@@ -37,6 +37,8 @@ export interface ResponseStream<Response> extends AsyncIterable<Response> {
 export interface StreamCall<Request, Response> extends ResponseStream<Response> {
   write<Given extends Request>(request: Exact<Given, Request>): Promise<void>
   end(): void
+  /** The keeper's release, if the client has asked for it, and it is 0.15.0 or later. */
+  readonly release?: string | undefined
 }
 
 /** What a client may ask endpoints before it admits one. */
@@ -246,12 +248,16 @@ export class KeeperClient {
       definition.responseDeserialize,
       this.#metadata(endpoint, requestId),
     )
-    return wrapStream(call, (error) => this.#markFailed(endpoint, error))
+    const release = this.#identities.get(endpoint)?.release
+    return { ...wrapStream(call, (error) => this.#markFailed(endpoint, error)), release }
   }
 
   /** After a keeper failure, moves its endpoint to the end, because a hung keeper still looks connected. */
   #markFailed(endpoint: string, error: KeeperError): void {
     if (!isKeeperFailure(error)) return
+    // It may come back as another release.
+    this.#identities.delete(endpoint)
+    this.#releaseChecks.delete(endpoint)
     this.#failing.add(endpoint)
     this.#moveToEnd(endpoint)
   }

@@ -1,6 +1,7 @@
-import type { ApplyHeader, ApplyRequest, Exact, Sendable } from '@keeper/proto'
+import type { ApplyHeader, ApplyRequest, Exact, LackingParts__Output, Sendable } from '@keeper/proto'
 import { limits } from '../base/limits.js'
-import type { SourceTree } from '../compiler/types.js'
+import type { SourceFile, SourceTree } from '../compiler/types.js'
+import { hashOfPart, partsOf } from '../model/tree-parts.js'
 import type { StreamCall } from './client.js'
 import { newRequestId, withRetries } from './retry.js'
 import type { ClientContext } from './types.js'
@@ -9,17 +10,19 @@ import { untilStopped } from './until-stopped.js'
 type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
 type Sender = Pick<ClientContext, 'client' | 'notify' | 'signal'>
 
-/** Sends a header and the files of a directory, as `sendStreamed` does. */
-export function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
+type TreeAnswer = { readonly lacking?: LackingParts__Output | null }
+
+/** Sends a header and those files of a directory that the keeper lacks, as `sendStreamed` does. */
+export function sendTree<Answer extends TreeAnswer, Header extends Sendable<ApplyHeader>>(
   context: Sender,
   open: (requestId: string) => Promise<TreeStream<Answer>>,
   header: Exact<Header, ApplyHeader>,
   tree: SourceTree,
 ): Promise<Answer[]> {
   const sent: Sent = { files: 0 }
-  const ended = sendStreamed(context, open, (stream) => write(stream, header, tree, sent))
+  const ended = sendStreamed(context, open, (stream, first) => write(stream, first, header, tree, sent))
   context.notify({ kind: 'sending', files: tree.files.length, sent: () => sent.files, ended })
-  return ended
+  return ended.then((answers) => answers.filter(({ lacking }) => !lacking))
 }
 
 /**
@@ -30,16 +33,20 @@ export function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
 export function sendStreamed<Request, Answer>(
   { client, notify, signal }: Sender,
   open: (requestId: string) => Promise<StreamCall<Request, Answer>>,
-  writeTo: (stream: StreamCall<Request, Answer>) => Promise<void>,
+  writeTo: (stream: StreamCall<Request, Answer>, firstAnswer: Promise<Answer>) => Promise<void>,
 ): Promise<Answer[]> {
   const requestId = newRequestId()
   const send = async (reached: () => void): Promise<Answer[]> => {
     const stream = await open(requestId)
     reached()
     // A keeper that refuses early ends the call. Its response is more informative than the write error.
-    writeTo(stream).catch(() => {})
+    const first = Promise.withResolvers<Answer>()
+    writeTo(stream, first.promise).catch(() => {})
     const answers: Answer[] = []
-    for await (const answer of untilStopped(stream, signal, stopped)) answers.push(answer)
+    for await (const answer of untilStopped(stream, signal, stopped)) {
+      first.resolve(answer)
+      answers.push(answer)
+    }
     return answers
   }
   return withRetries(send, { client, signal, onRetry: (error) => notify({ kind: 'retrying', error }) })
@@ -54,6 +61,7 @@ interface Sent {
 
 async function write(
   stream: TreeStream<unknown>,
+  firstAnswer: Promise<TreeAnswer>,
   header: Sendable<ApplyHeader>,
   tree: SourceTree,
   sent: Sent,
@@ -63,12 +71,22 @@ async function write(
   await pace(stream.write({ header }), 0)
   // Only the compiler sets `missingRef` and `doubt`, so a read error has neither.
   for (const { missingRef: _, doubt: _doubt, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
-  for (const file of tree.files) {
-    for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
-    sent.files++
-  }
+  // A keeper of 0.14.0 would not answer, and a small directory is not worth the round trip.
+  const isAnnounced = !!stream.release && !isSmall(tree.files)
+  const parts = isAnnounced ? partsOf(tree.files) : [tree.files]
+  if (isAnnounced) await stream.write({ parts: { hashes: parts.map(hashOfPart) } })
+  const lacking = new Set(isAnnounced ? (await firstAnswer).lacking?.parts : [0])
+  for (const [part, files] of parts.entries())
+    for (const file of files) {
+      for (const piece of lacking.has(part) ? pieces(file) : [])
+        await pace(stream.write({ file: { ...piece, part } }), piece.bytes.length)
+      sent.files++
+    }
   stream.end()
 }
+
+const isSmall = (files: readonly SourceFile[]): boolean =>
+  files.reduce((sum, { bytes }) => sum + bytes.length + MESSAGE_BYTES, 0) < limits.treePartBytes
 
 const WINDOW_BYTES = 1024 * 1024
 /** The overhead that is counted for each message. */

@@ -1,6 +1,7 @@
 /** Reads system records of a store, decoded. */
 
 import { encodeText } from '../base/codec.js'
+import { getOrInsert } from '../base/maps.js'
 import type { KeyValue, StoreReader } from '../store/types.js'
 import type { ConfigRecord } from './records/config.js'
 import type { InstanceRecord } from './records/process.js'
@@ -24,14 +25,49 @@ export interface Stored<R> {
 /** Defaults of a range request: no limit, at the current revision. */
 export const everything = { limit: 0, revision: 0, keysOnly: false, countOnly: false } as const
 
+/** By kind, then by path. A kind without any record has no map. */
+type Remembered = Map<RecordKind, Map<string, Stored<unknown> | undefined> | undefined>
+
+/** What the running `inOnePass` has read. */
+let pass: { readonly store: StoreReader; readonly records: Remembered } | undefined
+
+/**
+ * Runs a pass over thousands of processes. During it, `readRecord` decodes each record once, and does not look for
+ * records of a kind that has none. `read` must neither wait nor change the store.
+ */
+export function inOnePass<Result>(store: StoreReader, read: () => Result): Result {
+  const outer = pass
+  pass = outer?.store === store ? outer : { store, records: new Map() }
+  try {
+    return read()
+  } finally {
+    pass = outer
+  }
+}
+
 /** One system record with its revision; undefined if there is none. */
 export function readRecord<K extends RecordKind>(
   store: StoreReader,
   namespace: string,
   kind: K,
-  ...path: string[]
+  ...segments: string[]
 ): Stored<RecordTypes[K]> | undefined {
-  const kv = store.get('system', recordKey(namespace, kind, ...path))
+  const path = segments.join('/')
+  if (pass?.store !== store || namespace !== DEFAULT_NAMESPACE) return readStored(store, namespace, kind, path)
+  const known = getOrInsert(pass.records, kind, () =>
+    countRecords(store, namespace, kind) > 0 ? new Map() : undefined,
+  )
+  const stored = known && getOrInsert(known, path, () => readStored(store, namespace, kind, path))
+  return stored as Stored<RecordTypes[K]> | undefined
+}
+
+function readStored<K extends RecordKind>(
+  store: StoreReader,
+  namespace: string,
+  kind: K,
+  path: string,
+): Stored<RecordTypes[K]> | undefined {
+  const kv = store.get('system', recordKey(namespace, kind, path))
   return kv && { record: decodeRecord(kind, kv.value), modRevision: kv.modRevision }
 }
 

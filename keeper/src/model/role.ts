@@ -98,9 +98,10 @@ export const restartMsOf = ({ drainMs, stopMs, startMs }: RoleSpec): number => d
 
 /** True if agents should run this instance of the role. Those are named `ROLE-0` to `ROLE-(count - 1)`. */
 export function isDeployed(path: string, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
+  if (!deploy) return false
   const [, role, instance = ''] = path.split('/')
   const [, prefix, number] = /^(.*)-(0|[1-9]\d*)$/s.exec(instance) ?? []
-  return prefix === role && Number(number) < (deploy?.count ?? 0)
+  return prefix === role && Number(number) < deploy.count
 }
 
 /** The JSON of a role file. A file from before role files had a schema may hold anything. */

@@ -32,12 +32,17 @@ export interface MemberRow {
   readonly atUnixMs?: number
 }
 
+/** Whether a row from the log alone is of use. It is not once the member of its process has answered for it. */
+export type Needed = (member: MemberId, since: number) => boolean
+
 /** A list of which each member holds a part. */
-export interface RowSource<T extends MemberRow> {
+export interface RowSource<T extends MemberRow, Query extends object = object> {
   /** The topic of the requests between members. */
   readonly topic: Topic
   /** The rows that this member knows, including those of other members' processes. Queries and rows are JSON. */
-  rows(query: object): readonly T[]
+  rows(query: Query, needed: Needed): readonly T[]
+  /** Delays the answer to a query. */
+  hold?(query: Query): Promise<void>
   /** Identifies a row across members. */
   keyOf(row: T): string
   /** The processes that wait to join at this member. */
@@ -50,12 +55,12 @@ export interface ClusterRowsOptions {
 }
 
 /** Serves this member's rows from `source` until closed, and gathers the rows of the others. */
-export class ClusterRows<T extends MemberRow> {
+export class ClusterRows<T extends MemberRow, Query extends object = object> {
   readonly #options: ClusterRowsOptions
-  readonly #source: RowSource<T>
-  readonly #call: MemberCall<{ readonly after?: string }, Page<T> | Uint8Array>
+  readonly #source: RowSource<T, Query>
+  readonly #call: MemberCall<Query & { readonly after: string }, Page<T> | Uint8Array>
 
-  constructor(options: ClusterRowsOptions, source: RowSource<T>) {
+  constructor(options: ClusterRowsOptions, source: RowSource<T, Query>) {
     this.#options = options
     this.#source = source
     this.#call = new MemberCall(options.member, source.topic, (question) => this.#answer(question))
@@ -67,21 +72,26 @@ export class ClusterRows<T extends MemberRow> {
 
   /**
    * The rows of all members. For a member that does not answer, the rows come from the local store.
-   * `revisions` has the system revision of each other member that answered.
+   * `revisions` has the system revision of each other member that answered. A member may hold its answer for `holdMs`.
    */
-  async gather(query: object): Promise<Gathered<T> & { readonly revisions: ReadonlyMap<MemberId, number> }> {
+  async gather(query: Query, holdMs = 0): Promise<Gathered<T> & { readonly revisions: ReadonlyMap<MemberId, number> }> {
     const { member, limits } = this.#options
-    const { answers: all } = await this.#call.others(async (id) => {
-      const answer = await readPages<T>((after) => this.#call.at(id, { ...query, after }, limits.ledgerAskMs))
-      return [id, answer] as const
-    })
+    const ask = async (id: MemberId): Promise<[MemberId, Answer<T>]> => [
+      id,
+      await readPages<T>((after) => this.#call.at(id, { ...query, after }, limits.ledgerAskMs + holdMs)),
+    ]
+    const [{ answers: all }] = await Promise.all([this.#call.others(ask), this.#source.hold?.(query)])
     const answers = new Map(all)
     const newest = Math.max(0, ...[...answers.values()].map(({ revision }) => revision))
     // Catch up first, or a process that moved between two members during the requests could be missed.
     if (newest > member.store.revision('system')) await member.linearizableRead().catch(() => {})
     const joining = all.reduce((sum, [, answer]) => sum + answer.joining, this.#joining)
+    const needed: Needed = (id, since) => since > (answers.get(id)?.revision ?? -1)
+    const own = this.#source
+      .rows(query, needed)
+      .filter((row) => row.since === undefined || needed(row.member, row.since))
     return {
-      ...merged(this.#ownId, this.#source.rows(query), answers, this.#source.keyOf),
+      ...merged(this.#ownId, own, answers, this.#source.keyOf),
       ...(joining > 0 && { joining }),
       revisions: new Map(all.map(([id, { revision }]) => [id, revision])),
     }
@@ -96,12 +106,15 @@ export class ClusterRows<T extends MemberRow> {
   }
 
   /** Returns only the rows of this member's own processes. */
-  #answer({ after = '', ...query }: { readonly after?: string }): Uint8Array {
+  async #answer(query: Query & { readonly after: string }): Promise<Uint8Array> {
     const { member, limits } = this.#options
+    const { after = '' } = query
+    if (after === '') await this.#source.hold?.(query)
     const { trouble } = member.status()
     // Its processes have moved, and it cannot know that.
     if (trouble?.clients === 'refused') throw new KeeperError('E_UNAVAILABLE', trouble.reason)
-    const rows = this.#source.rows(query).filter((row) => row.member === this.#ownId)
+    const ownId = this.#ownId
+    const rows = this.#source.rows(query, (id) => id === ownId).filter((row) => row.member === ownId)
     const page = { revision: member.store.revision('system'), joining: this.#joining, bytesMax: limits.ledgerPageBytes }
     return encodePage(rows, this.#source.keyOf, after, page)
   }
@@ -167,8 +180,7 @@ const isLaterReport = (row: MemberRow, known: MemberRow): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 
 /**
- * Merges the members' answers into the local rows. A local row is dropped if its member has answered at revision
- * `since` or later, even if the answer lacks that row. If a process that is changing members has a row at both, the
+ * Merges the members' answers into the local rows. If a process that is changing members has a row at both, the
  * connected row wins.
  */
 function merged<T extends MemberRow>(
@@ -177,15 +189,15 @@ function merged<T extends MemberRow>(
   answers: ReadonlyMap<MemberId, Answer<T>>,
   keyOf: (row: T) => string,
 ): Gathered<T> {
-  const isAnswered = ({ since, member }: T) => since !== undefined && since <= (answers.get(member)?.revision ?? -1)
-  const rows = new Map(own.filter((row) => !isAnswered(row)).map((row) => [keyOf(row), row]))
+  const rows = new Map(own.map((row) => [keyOf(row), row]))
   for (const [member, { items }] of answers)
     for (const row of items) {
-      const known = rows.get(keyOf(row))
+      const key = keyOf(row)
+      const known = rows.get(key)
       // A member's own row replaces a local row about that member, a disconnected row, or an older HTTP report.
       const isNewer =
         !known || known.member === member || (row.connected && !known.connected) || isLaterReport(row, known)
-      if (row.member === member && isNewer) rows.set(keyOf(row), row)
+      if (row.member === member && isNewer) rows.set(key, row)
     }
   const all = [...rows.values()]
   const silent = all.map(({ member }) => member).filter((member) => member !== ownId && !answers.has(member))

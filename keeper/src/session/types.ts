@@ -99,8 +99,9 @@ export interface LedgerEntry {
 }
 
 export interface LedgerQuery {
-  /** All configs when absent. */
+  /** All configs when both are absent. */
   readonly name?: string
+  readonly names?: readonly string[] | undefined
   /** `default` when absent. */
   readonly namespace?: string
 }

@@ -4937,7 +4937,8 @@ export const descriptor: object = {
          "oneof": [
           "header",
           "file",
-          "problem"
+          "problem",
+          "parts"
          ]
         }
        },
@@ -4953,6 +4954,28 @@ export const descriptor: object = {
         "problem": {
          "type": "Diagnostic",
          "id": 3
+        },
+        "parts": {
+         "type": "TreeParts",
+         "id": 4
+        }
+       }
+      },
+      "TreeParts": {
+       "fields": {
+        "hashes": {
+         "rule": "repeated",
+         "type": "bytes",
+         "id": 1
+        }
+       }
+      },
+      "LackingParts": {
+       "fields": {
+        "parts": {
+         "rule": "repeated",
+         "type": "uint32",
+         "id": 1
         }
        }
       },
@@ -5263,6 +5286,10 @@ export const descriptor: object = {
         "length": {
          "type": "uint32",
          "id": 4
+        },
+        "part": {
+         "type": "uint32",
+         "id": 5
         }
        }
       },
@@ -5271,7 +5298,8 @@ export const descriptor: object = {
         "kind": {
          "oneof": [
           "result",
-          "progress"
+          "progress",
+          "lacking"
          ]
         }
        },
@@ -5283,6 +5311,10 @@ export const descriptor: object = {
         "progress": {
          "type": "LedgerView",
          "id": 2
+        },
+        "lacking": {
+         "type": "LackingParts",
+         "id": 3
         }
        }
       },
@@ -7371,7 +7403,8 @@ export const descriptor: object = {
         "kind": {
          "oneof": [
           "summary",
-          "config"
+          "config",
+          "lacking"
          ]
         }
        },
@@ -7383,6 +7416,10 @@ export const descriptor: object = {
         "config": {
          "type": "PlannedConfig",
          "id": 2
+        },
+        "lacking": {
+         "type": "LackingParts",
+         "id": 3
         }
        }
       },
@@ -9778,6 +9815,10 @@ export const descriptor: object = {
         "withReaders": {
          "type": "bool",
          "id": 6
+        },
+        "withoutSession": {
+         "type": "bool",
+         "id": 7
         }
        }
       },

@@ -155,6 +155,7 @@ import type { KvTxnResponse as _keeper_v1_KvTxnResponse, KvTxnResponse__Output a
 import type { KvWatchRequest as _keeper_v1_KvWatchRequest, KvWatchRequest__Output as _keeper_v1_KvWatchRequest__Output } from './keeper/v1/KvWatchRequest.js';
 import type { KvWatchResponse as _keeper_v1_KvWatchResponse, KvWatchResponse__Output as _keeper_v1_KvWatchResponse__Output } from './keeper/v1/KvWatchResponse.js';
 import type { LabelMatcher as _keeper_v1_LabelMatcher, LabelMatcher__Output as _keeper_v1_LabelMatcher__Output } from './keeper/v1/LabelMatcher.js';
+import type { LackingParts as _keeper_v1_LackingParts, LackingParts__Output as _keeper_v1_LackingParts__Output } from './keeper/v1/LackingParts.js';
 import type { LeaseGrantRequest as _keeper_v1_LeaseGrantRequest, LeaseGrantRequest__Output as _keeper_v1_LeaseGrantRequest__Output } from './keeper/v1/LeaseGrantRequest.js';
 import type { LeaseGrantResponse as _keeper_v1_LeaseGrantResponse, LeaseGrantResponse__Output as _keeper_v1_LeaseGrantResponse__Output } from './keeper/v1/LeaseGrantResponse.js';
 import type { LeaseKeepAliveRequest as _keeper_v1_LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output as _keeper_v1_LeaseKeepAliveRequest__Output } from './keeper/v1/LeaseKeepAliveRequest.js';
@@ -294,6 +295,7 @@ import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Outpu
 import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TouchGroup as _keeper_v1_TouchGroup, TouchGroup__Output as _keeper_v1_TouchGroup__Output } from './keeper/v1/TouchGroup.js';
 import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
+import type { TreeParts as _keeper_v1_TreeParts, TreeParts__Output as _keeper_v1_TreeParts__Output } from './keeper/v1/TreeParts.js';
 import type { TroubledProcess as _keeper_v1_TroubledProcess, TroubledProcess__Output as _keeper_v1_TroubledProcess__Output } from './keeper/v1/TroubledProcess.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
@@ -471,6 +473,7 @@ export interface ProtoGrpcType {
       KvWatchRequest: MessageTypeDefinition<_keeper_v1_KvWatchRequest, _keeper_v1_KvWatchRequest__Output>
       KvWatchResponse: MessageTypeDefinition<_keeper_v1_KvWatchResponse, _keeper_v1_KvWatchResponse__Output>
       LabelMatcher: MessageTypeDefinition<_keeper_v1_LabelMatcher, _keeper_v1_LabelMatcher__Output>
+      LackingParts: MessageTypeDefinition<_keeper_v1_LackingParts, _keeper_v1_LackingParts__Output>
       LeaseGrantRequest: MessageTypeDefinition<_keeper_v1_LeaseGrantRequest, _keeper_v1_LeaseGrantRequest__Output>
       LeaseGrantResponse: MessageTypeDefinition<_keeper_v1_LeaseGrantResponse, _keeper_v1_LeaseGrantResponse__Output>
       LeaseKeepAliveRequest: MessageTypeDefinition<_keeper_v1_LeaseKeepAliveRequest, _keeper_v1_LeaseKeepAliveRequest__Output>
@@ -612,6 +615,7 @@ export interface ProtoGrpcType {
       TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TouchGroup: MessageTypeDefinition<_keeper_v1_TouchGroup, _keeper_v1_TouchGroup__Output>
       TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
+      TreeParts: MessageTypeDefinition<_keeper_v1_TreeParts, _keeper_v1_TreeParts__Output>
       TroubledProcess: MessageTypeDefinition<_keeper_v1_TroubledProcess, _keeper_v1_TroubledProcess__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>

@@ -2,7 +2,6 @@ import { parseArgs } from 'node:util'
 import { hasGo } from '../../harness/go.js'
 import { type Contender, contenders, publish } from '../crowd/contenders.js'
 import { Crowd } from '../crowd/crowd.js'
-import { type Figures, type Stage } from './stage.js'
 import {
   commonOptions,
   give,
@@ -20,6 +19,7 @@ import { Cluster, serverTls } from '../subjects/cluster.js'
 import { withScratch } from '../subjects/scratch.js'
 import { table } from '../table.js'
 import { applyScene, listsScene } from './commands.js'
+import type { Figures, Stage } from './stage.js'
 import { valueScene } from './value.js'
 
 const help = `npm run bench -- fleet [OPTIONS]
@@ -89,7 +89,10 @@ export async function fleetBench(argv: readonly string[]): Promise<void> {
   }
   await withScratch(async (folder) => {
     const tls = values.tls ? serverTls(folder) : undefined
-    const all = await contenders({ only: values.only, clients: ['go'], keeper: values.keeper, keeperFlags, tls }, folder)
+    const all = await contenders(
+      { only: values.only, clients: ['go'], keeper: values.keeper, keeperFlags, tls },
+      folder,
+    )
     const rounds = new Map(all.map((one): [Contender, Figures[]] => [one, []]))
     for (let round = 0; round < positive('rounds', values.rounds); round++)
       for (const contender of inTurn(all, round)) {
@@ -112,7 +115,8 @@ function play({ make, generator, client, tree }: Contender, plan: Plan): Promise
     try {
       await publish(blueprint, 0)
       const size = { sessions: plan.sessions, processes: 2, deadlineMs: joinDeadlineMs }
-      crowd = await Crowd.start(generator, { kind, client, endpoints, ca, tree, retryMs: 1_000 }, size)
+      // Without its variables, the generator keeps no log of gRPC's messages, which etcd's has not either.
+      crowd = await Crowd.start({ argv: generator.argv }, { kind, client, endpoints, ca, tree, retryMs: 1_000 }, size)
       await crowd.order('go')
       const { joinedAt } = await crowd.reportWhen(
         (report) => report.joinedAt.length === plan.sessions,
@@ -122,11 +126,13 @@ function play({ make, generator, client, tree }: Contender, plan: Plan): Promise
       await pause(settleMs)
       const stage: Stage = { ...plan, cluster, crowd, folder, tree }
       const played: Figures[] = []
-      for (const scene of plan.scenes) if (scene === 'value' || kind === 'keeper') played.push(await scenes[scene](stage))
+      for (const scene of plan.scenes)
+        if (scene === 'value' || kind === 'keeper') played.push(await scenes[scene](stage))
       return Object.assign({}, ...played)
     } finally {
-      await cluster.stop(plan.stopSignal)
+      // The crowd leaves first, because etcd's clients would each report the loss of their server.
       await crowd?.end()
+      await cluster.stop(plan.stopSignal)
     }
   })
 }

@@ -11,10 +11,14 @@ import { type Figures, mediansOf, type Stage, timed } from './stage.js'
 async function run(stage: Stage, ...args: [name: string, ...string[]]): Promise<Figures> {
   const { endpoints, ca } = stage.cluster.blueprint
   // With NODE_EXTRA_CA_CERTS, Node parses all root certificates at its start.
-  const env = { KEEPER_ENDPOINTS: endpoints.join(), XDG_CACHE_HOME: stage.folder, NODE_EXTRA_CA_CERTS: '' }
+  const env = {
+    KEEPER_ENDPOINTS: endpoints.join(),
+    XDG_CACHE_HOME: stage.folder,
+    NODE_EXTRA_CA_CERTS: '',
+    ...(ca && { KEEPER_CACERT: ca }),
+  }
   const { ms, cpuMs } = await timed(stage, async () => {
-    const all = [...args, ...(ca ? ['--ca-file', ca] : [])]
-    const { code, stdout, stderr } = await keeperProcess(all, env, join(stage.tree, 'keeper/bin/keeper.js'))
+    const { code, stdout, stderr } = await keeperProcess(args, env, join(stage.tree, 'keeper/bin/keeper.js'))
     if (code !== 0) throw new Error(`keeper ${args.join(' ')} ended with ${code}: ${stdout}${stderr}`)
   })
   return { [`${args[0]}Ms`]: ms, [`${args[0]}CpuMs`]: cpuMs }

@@ -68,7 +68,7 @@ export const clientLimits = {
   ledgerPageBytes: 1024 * 1024,
   /** Duration of a long poll for another member's ledger. */
   ledgerPollMs: 5_000,
-  ledgerPollPauseMs: 100,
+  ledgerPollRetryMs: 100,
   pushCacheBytesMax: 32 * 1024 * 1024,
   heartbeatIntervalMs: 5_000,
   /** After this time without an answer to its heartbeat, a process with open calls changes to another member. */
@@ -296,8 +296,13 @@ export const clientLimits = {
   spreadMsMax: 3_600_000, // longest `--spread`
   waitSteadyMs: 2_000, // time for which a process under an agent must stay up, after its start or a change, before `--wait` counts it
   waitRecoveryMs: 20_000, // time that `--wait` gives a running, unhealthy process to recover with a change
-  /** `--wait` reads health this often, and less often for more than 2,500 processes. */
+  /** `--wait` reads health after a record has changed, and this often otherwise. It rests longer with many processes. */
   waitHealthMs: 250,
+  waitRestPerProcessMs: 0.1,
+  /** The time that a wait gives the pushes of a change, before it asks which of them are still open. */
+  waitPushPerProcessMs: 0.5,
+  /** For a wait for a part of the processes, a member answers once no more than this many of its pushes are open. */
+  waitOpenPushes: 50,
   followMissingMax: 1_000, // missing processes that `--wait` names
   // HTTP
   httpConnectionsMax: 20_000, // connections to the HTTP port

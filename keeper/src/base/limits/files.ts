@@ -10,6 +10,10 @@ export const fileLimits = {
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
   planFileBytesMax: 400 * 1024 * 1024, // a saved plan, which has its directory in base64
   treeFilesMax: 50_000, // files of a config directory
+  /** A directory is sent in parts of about this many files. A file of this size is a part, and a smaller directory goes whole. */
+  treePartFiles: 16,
+  treePartBytes: 16 * 1024,
+  treePartsBytes: 64 * 1024 * 1024, // files that a keeper remembers, so that `apply` and `plan` need not send them again
   nestingDepthMax: 100, // objects and arrays inside each other
   listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two
   formatPatternsMax: 200, // patterns under `formats` in the settings

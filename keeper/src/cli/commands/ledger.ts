@@ -57,7 +57,9 @@ async function sessionlessWarning(context: Context, name: string, { rows }: Ledg
   const listed = new Set(rows.map(pathOf))
   // Unless the rows name exactly one role, list the whole cluster. Without rows, any role may read the config.
   const target = roles.size === 1 ? [...roles].join() : `cluster=${name.split('/')[0]}`
-  const { processes } = await listProcesses(context, { target, orOld: true }).catch(() => ({ processes: [] }))
+  const { processes } = await listProcesses(context, { target, orOld: true, withoutSession: true }).catch(() => ({
+    processes: [],
+  }))
   const missing = processes.filter(
     (one) =>
       (roles.size === 0 || roles.has(one.role)) &&

@@ -7,6 +7,7 @@ import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
 import type { Publisher } from './publish/publisher.js'
 import type { ConfigPush } from './push/config-push.js'
+import type { KnownParts } from './service/known-parts.js'
 import type { SourceState } from './watched-directory/types.js'
 
 /** The dependencies of the config services and HTTP routes. */
@@ -22,6 +23,7 @@ export interface ConfigContext extends Platform {
   readonly unbridged?: ((namespace: string, names: readonly string[]) => Unbridged[]) | undefined
   readonly progressAtLeader?: ((revisions: readonly number[]) => Promise<LeaderProgress>) | undefined
   readonly compiler: TreeCompiler
+  readonly parts: KnownParts
   /** Directories that this member watches. */
   sources(): readonly SourceState[]
 }

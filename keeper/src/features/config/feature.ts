@@ -33,6 +33,7 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
+import { KnownParts } from './service/known-parts.js'
 import { secretCheck, secretReach, secretRollout } from './service/secret-rollout.js'
 import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SecretCheck, SecretReach } from './types.js'
@@ -115,6 +116,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     rows: options.rows,
     publisher,
     compiler: options.compiler ?? compiler,
+    parts: new KnownParts(),
     checkChange,
     collectChangeWarnings,
     unbridged: options.unbridged,

@@ -49,6 +49,8 @@ export interface Owners {
 
 /** What a plan reads of the store, at one revision of the system keyspace. */
 export interface PublishView extends StagingView, SecretsView {
+  /** `contentOf` the live config. */
+  content(name: string): string
   /** The revision at which the config was first published; 0 if it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined

@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import type { Presence, Registration, Registry, RosterSources } from '../../model/presence.js'
 import { listedOf, presenceOf, Roster } from '../../model/presence.js'
 import { instanceOf, roleOf } from '../../model/process.js'
+import { inOnePass } from '../../model/read.js'
 import { isJustRestored } from '../../model/restored.js'
 import { roleOfFile } from '../../model/role.js'
 import { listKinds, readListed, readListedPaths } from '../../model/silent.js'
@@ -171,7 +172,10 @@ export class PresenceFeed implements Controller {
   }
 
   #listOf(role: string, roster: Roster | undefined): Presence[] {
-    return roster?.list() ?? readListedPaths(this.#store, role).flatMap((path) => this.#read(path) ?? [])
+    return (
+      roster?.list() ??
+      inOnePass(this.#store, () => readListedPaths(this.#store, role).flatMap((path) => this.#read(path) ?? []))
+    )
   }
 
   #read(path: string): Presence | undefined {

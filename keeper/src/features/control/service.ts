@@ -21,7 +21,7 @@ import {
   readProgramPid,
   roleOf,
 } from '../../model/process.js'
-import { readPaths, readRecords } from '../../model/read.js'
+import { inOnePass, readPaths, readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isJustRestored, listsWithheld } from '../../model/restored.js'
@@ -179,7 +179,7 @@ async function processViews(
   context: Pick<OperationsContext, 'member' | 'presence'>,
   target: string,
 ): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }> {
-  const views = lifecycleViews(context, target)
+  const views = inOnePass(context.member.store, () => lifecycleViews(context, target))
   const roles = [...new Set(views.map(({ role = '' }) => role))]
   const loads = new Map(
     await Promise.all(roles.map(async (role) => [role, await context.presence.loadsOf(role)] as const)),

@@ -12,6 +12,7 @@ import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/healt
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
+import { hasRecord, inOnePass } from '../../model/read.js'
 import { type FinalStateRecord, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { parseSelector, selects } from '../../model/selector.js'
@@ -45,7 +46,7 @@ const isDefault = (namespace: string): boolean => namespace === '' || namespace 
 
 export async function listProcesses(
   context: ListContext,
-  { namespace, target, orOld, sessionsOnly, withAgentUsage, withReaders }: ListProcessesRequest__Output,
+  { namespace, target, orOld, sessionsOnly, withAgentUsage, withReaders, withoutSession }: ListProcessesRequest__Output,
   { rights, signal }: Caller,
 ): Promise<ProcessList> {
   const { member, quorum, hub } = context
@@ -60,30 +61,37 @@ export async function listProcesses(
     }
   }
   const oldSinceMs = await quorum.read({ orOld, signal })
-  const lifecycles = context.lifecycles(target)
+  if (withoutSession) {
+    const statuses = new StatusReader(member.store, quorum.moment())
+    const all = await context.placements(target, rights, false)
+    const placements = all.filter(({ role, name }) => !hasRecord(member.store, 'instance', `${role}/${name}`))
+    const processes = joinProcesses({ sessions: [], placements }).map((entry) => withStatus(context, statuses, entry))
+    return { processes, oldSinceMs }
+  }
   const [gathered, placements] = await Promise.all([
     context.rows.gather({ target, withDetails: true, ...(withReaders && { withReaders }) }),
     context.placements(target, rights, withAgentUsage),
   ])
   const rows = gathered.rows.map((row) => readableBy(rights, row))
-  const loads = new Map(rows.flatMap(({ path, details }) => (details ? [[path, details.load]] : [])))
-  const joined = joinProcesses({
-    sessions: sessionViews(context, rows, target),
-    lifecycles: lifecycles.map((life) => ({ ...life, load: loads.get(`${life.role}/${life.name}`) ?? 0 })),
-    placements,
-    usage: rows.flatMap(({ details }) => details?.usage ?? []),
-  })
-  const listed = new Set(joined.map(({ role, name }) => `${role}/${name}`))
-  const readers = rows.filter(({ path, reader }) => withReaders && reader && !listed.has(path))
   const unreachable = withSessions(rows, gathered.silent)
-  const statuses = new StatusReader(member.store, quorum.moment(), rows, unreachable)
-  return {
-    processes: [
+  const entries = (): ProcessEntry[] => {
+    const loads = new Map(rows.flatMap(({ path, details }) => (details ? [[path, details.load]] : [])))
+    const lifecycles = context.lifecycles(target)
+    for (const life of lifecycles) life.load = loads.get(`${life.role}/${life.name}`) ?? 0
+    const usage = rows.flatMap(({ details }) => details?.usage ?? [])
+    const joined = joinProcesses({ sessions: sessionViews(context, rows, target), lifecycles, placements, usage })
+    const listed = new Set(withReaders ? joined.map(({ role, name }) => `${role}/${name}`) : [])
+    const readers = rows.filter(({ path, reader }) => withReaders && reader && !listed.has(path))
+    const statuses = new StatusReader(member.store, quorum.moment(), rows, unreachable)
+    return [
       ...joined.map((entry) =>
         entry.session || entry.life || entry.placement ? withStatus(context, statuses, entry) : entry,
       ),
       ...readers.map(({ path }) => withStatus(context, statuses, { role: roleOf(path), name: instanceOf(path) })),
-    ],
+    ]
+  }
+  return {
+    processes: inOnePass(member.store, entries),
     roles: roleSummaries(member.store).filter(({ role }) => rights.may('read', role)),
     oldSinceMs,
     unreachableMembers: unreachable.map((id) => hub.nameOf(id)),

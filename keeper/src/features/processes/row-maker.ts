@@ -73,10 +73,10 @@ export class RowMaker {
     const isPlain = provenAgoMs <= OVERDUE_MS && this.glanceAt(session) !== 'unclear' && !this.#specOf(session).slots
     if (!isPlain) return undefined
     let key = roleOf(session.path)
-    for (const entry of session.ledger) {
+    for (const entry of session.configs?.listed() ?? []) {
       if (!this.#isChanged(entry)) continue
       if (!entry.current && this.#nowMs - entry.atUnixMs > OVERDUE_MS) return undefined
-      key += ` ${entry.name} ${entry.wantedRevision} ${entry.revision}`
+      key += ` ${entry.name} ${entry.wantedRevision} ${entry.runRevision}`
     }
     return { key, provenAgoMs }
   }
@@ -131,7 +131,7 @@ export class RowMaker {
     return { path: pathOf(identity), member, connected: false, since, details }
   }
 
-  #isChanged({ name, wantedRevision }: LedgerEntry): boolean {
+  #isChanged({ name, wantedRevision }: Pick<LedgerEntry, 'name' | 'wantedRevision'>): boolean {
     const { watch } = this.#filter
     return watch ? wantedRevision >= watch.since : this.#changed.has(name)
   }
@@ -155,7 +155,8 @@ export class RowMaker {
   }
 
   #detailsOf(session: Session): RowDetails {
-    const { identity, id, openedWallMs, lagMs, life, ledger } = session
+    const { identity, id, openedWallMs, lagMs, life, configs } = session
+    const ledger = configs?.listed() ?? []
     return {
       identity,
       sessionId: String(id),

@@ -10,7 +10,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { labelsOfPath, parseSelector, selects } from '../../model/selector.js'
 import type { LiveRow, RowFilter } from '../../model/status/row.js'
 import { faultsOfRow } from '../../model/status/row-faults.js'
-import { ClusterRows } from '../../runtime/cluster-rows.js'
+import { ClusterRows, type Needed } from '../../runtime/cluster-rows.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Session } from '../../session/stream/session.js'
@@ -37,7 +37,7 @@ export class ProcessRows implements Rows {
       { member: options.member, limits },
       {
         topic: 'processes.rows',
-        rows: (filter) => this.here(filter),
+        rows: (filter, needed) => this.here(filter, needed),
         keyOf: ({ path, reader }) => (reader ? `${path} http` : path),
       },
     )
@@ -57,7 +57,7 @@ export class ProcessRows implements Rows {
     }
   }
 
-  here(filter: RowFilter): LiveRow[] {
+  here(filter: RowFilter, needed: Needed = () => true): LiveRow[] {
     const { hub, clock, readerRows } = this.#options
     const { paths, change, withReaders, withDetails, onlyFaulty } = filter
     const maker = new RowMaker(this.#options, filter)
@@ -86,8 +86,8 @@ export class ProcessRows implements Rows {
     for (const [path, entries] of groupBy(readerRows(withReaders ? 'all' : (change?.names ?? 'unapplied')), pathOf))
       add(path, labelsOfPath(path), () => maker.ofReader(path, entries))
     for (const remote of withDetails ? hub.remoteSessions() : []) {
-      const { identity } = remote.record
-      if (remote.namespace === DEFAULT_NAMESPACE)
+      const { identity, member } = remote.record
+      if (remote.namespace === DEFAULT_NAMESPACE && needed(member, remote.since))
         add(pathOf(identity), labelsOf(identity), () => maker.ofRemote(remote))
     }
     return onlyFaulty ? firstOfEachFault(rows, updating, nowMs) : rows

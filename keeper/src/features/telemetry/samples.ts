@@ -63,7 +63,7 @@ export class Samples {
   ): void {
     const { clock } = this.#platform
     const { path, samples: known } = session
-    const revisions = new Map(session.ledger.map(({ name, revision }) => [name, revision]))
+    const revisions = new Map(session.configs?.listed().map(({ name, runRevision }) => [name, runRevision]))
     if (session.namespace === DEFAULT_NAMESPACE) this.#hour.add(path, sample)
     // The first sample only serves as the base for the next one.
     if (!known) {

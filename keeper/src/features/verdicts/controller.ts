@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { changeSetAt } from '../../model/history.js'
-import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
+import { inOnePass, isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { ErrorDoubts, StoredVerdict, VerdictEnd, VerdictRecord } from '../../model/records/verdict.js'
@@ -168,7 +168,7 @@ export class Watches implements Reconciler {
       // A take-back may have closed it.
       if (!seen || !this.#open.has(watched.revision)) continue
       seen.lastAt = round.now
-      seen.progress = seen.watch.judge(round)
+      seen.progress = inOnePass(round.store, () => seen.watch.judge(round))
       const { judged } = seen.progress
       const found = watched.record.result
         ? this.#laterNews(watched, judged)

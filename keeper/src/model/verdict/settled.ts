@@ -17,6 +17,8 @@ export interface Settled {
   readonly reason: string
   readonly wasSick: boolean
   readonly sight: Sight
+  /** The Unix time at which it has been steady for long enough, if that is what it waits for. */
+  readonly steadyMs?: number
 }
 
 /**
@@ -86,11 +88,12 @@ export function settledOf(sight: Sight, { nowMs, standing, appliedMs, reslots, h
   if (sight.isOutdated) return as('coming', 'outdated', 'it waits for its restart; keeper ps says for what')
   if (keys?.isPending) return as('coming', 'outdated', 'its agent tries the new keys of its role')
   // A program with the SDK is healthy as soon as it joins, but may still exit on its first config.
-  if (nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs)
-    return as('coming', 'starting', 'it has just come up')
+  const upMs = (currentRun(process)?.sinceWallMs ?? 0) + limits.waitSteadyMs
+  if (nowMs < upMs) return { ...as('coming', 'starting', 'it has just come up'), steadyMs: upMs }
   if (sight.arrival !== 'applied') return as('healthy')
-  if ((process.placement || hasLists) && nowMs - appliedMs < limits.waitSteadyMs)
-    return as('coming', 'not yet', 'it has just applied the change')
+  const steadyMs = appliedMs + limits.waitSteadyMs
+  if ((process.placement || hasLists) && nowMs < steadyMs)
+    return { ...as('coming', 'not yet', 'it has just applied the change'), steadyMs }
   const metrics = metricsOf(sight)
   return metrics ? as('unproven', 'not yet', metrics.reason) : as('healthy')
 }

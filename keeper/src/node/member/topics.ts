@@ -22,6 +22,7 @@ export type Topic =
   | 'problems.notice'
   | 'problems.report'
   | 'processes.rows'
+  | 'push.arrivals'
   | 'push.instances'
   | 'push.ledger'
   | 'push.ledger-change'

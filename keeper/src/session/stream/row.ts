@@ -27,8 +27,14 @@ export interface RowLife {
   shares?: readonly Share[]
 }
 
+/** The plain facts of a ledger row, which cost nothing to read. */
+export interface RowConfig extends Pick<LedgerEntry, 'name' | 'wantedRevision' | 'current' | 'atUnixMs'> {
+  readonly runRevision: number
+}
+
 /** The configs that the process subscribes to. The feature `config` writes them. */
 export interface RowConfigs {
+  listed(): readonly RowConfig[]
   entries(): LedgerEntry[]
   /** The entries whose live value the process does not run. A config that it runs costs one comparison. */
   unapplied(): LedgerEntry[]

@@ -1,6 +1,7 @@
 /** Gathers the ledger from all members. The rows of a member that does not respond have the state `unknown`. */
 
 import { type Clock, delay } from '../../../base/clock.js'
+import { sinceVersion } from '../../../base/cluster-versions.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import type { Gathered, MemberRow } from '../../../runtime/cluster-rows.js'
@@ -8,6 +9,7 @@ import { ClusterRows } from '../../../runtime/cluster-rows.js'
 import { MemberCall, otherMembers } from '../../../runtime/member-call.js'
 import type { SessionHub } from '../../../session/hub/hub.js'
 import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
+import { type Arrived, arrivalsOf, untilThrough, type WaitQuery } from './arrivals.js'
 import type { ChangePoll } from './changes.js'
 import { ChangePolls } from './changes.js'
 import { processKey, type Reader, type Readers } from './http-readers.js'
@@ -23,13 +25,19 @@ export interface ClusterLedgerOptions {
     readonly ledgerAskMs: number
     readonly ledgerPageBytes: number
     readonly ledgerPollMs: number
-    readonly ledgerPollPauseMs: number
+    readonly ledgerPollRetryMs: number
   }
 }
+
+/** The version of a member whose poll has failed. */
+const FAILED = -1
+
+const keyOf = ({ name, cluster, role, instance }: LedgerEntry): string => `${name}\0${cluster}\0${role}\0${instance}`
 
 export class ClusterLedger {
   readonly #options: ClusterLedgerOptions
   readonly #rows: ClusterRows<LedgerEntry>
+  readonly #arrivals: ClusterRows<LedgerEntry | Arrived, WaitQuery>
   readonly #readers: ClusterRows<MemberRow & Reader>
   readonly #changes: ChangePolls
   readonly #changed: MemberCall<ChangePoll, number>
@@ -37,11 +45,20 @@ export class ClusterLedger {
   constructor(options: ClusterLedgerOptions) {
     const { member, clock, ledger, limits } = options
     this.#options = options
+    const joining = (): number => options.hub.stats().crowd
     this.#rows = new ClusterRows(options, {
       topic: 'push.ledger',
-      rows: (query) => ledger.query(query),
-      keyOf: ({ name, cluster, role, instance }) => [name, cluster, role, instance].join('\0'),
-      joining: () => options.hub.stats().crowd,
+      rows: (query, needed) => ledger.query(query, needed),
+      keyOf,
+      joining,
+    })
+    this.#arrivals = new ClusterRows(options, {
+      topic: 'push.arrivals',
+      hold: (query) => untilThrough(options, query),
+      rows: (query, needed) => arrivalsOf(options, query, needed),
+      // These sort first. So between two pages, only a process that has become done can be missed.
+      keyOf: (row) => ('instances' in row ? `\0${row.member} ${row.role} ${row.isChanged}` : keyOf(row)),
+      joining,
     })
     const here = { member: member.status().identity.memberId, connected: true }
     this.#readers = new ClusterRows(options, {
@@ -53,9 +70,25 @@ export class ClusterLedger {
     this.#changed = new MemberCall(member, 'push.ledger-change', (poll) => this.#changes.answer(poll))
   }
 
-  /** Rows of one config, or of all. */
-  query(query: LedgerQuery = {}): Promise<Gathered<LedgerEntry>> {
-    return this.#rows.gather(query)
+  /** Rows of some configs, or of all. */
+  async query({ names, ...query }: LedgerQuery = {}): Promise<Gathered<LedgerEntry>> {
+    if (!names || this.#isUpgraded) return this.#rows.gather({ ...query, names })
+    const each = await Promise.all(names.map((name) => this.#rows.gather({ ...query, name })))
+    const unreachable = [...new Set(each.flatMap((one) => one.unreachable))]
+    const joining = each.reduce((most, one) => Math.max(most, one.joining ?? 0), 0)
+    return { rows: each.flatMap((one) => one.rows), unreachable, joining }
+  }
+
+  /** What a wait needs to know. See `arrivals.ts`. */
+  arrivals(query: Omit<WaitQuery, 'askedAt'>): Promise<Gathered<LedgerEntry | Arrived>> {
+    const { namespace, names, holdMs } = query
+    const askedAt = this.#options.member.store.revision('system')
+    return this.#isUpgraded ? this.#arrivals.gather({ ...query, askedAt }, holdMs) : this.query({ namespace, names })
+  }
+
+  /** A keeper of 0.14.0 answers for one config at a time, and always with all rows. */
+  get #isUpgraded(): boolean {
+    return this.#options.member.store.clusterVersion() >= sinceVersion.verdicts
   }
 
   /** The programs that read the default namespace by HTTP. */
@@ -84,6 +117,7 @@ export class ClusterLedger {
 
   close(): void {
     this.#rows.close()
+    this.#arrivals.close()
     this.#readers.close()
     this.#changed.close()
     this.#changes.close()
@@ -96,10 +130,10 @@ export class ClusterLedger {
     let version = 0
     while (!signal.aborted && otherMembers(member).some((other) => other.id === id)) {
       const before = version
-      // A failed poll gives version -1. That counts as one change, because the member's rows become `unknown`.
-      version = await this.#changed.at(id, { version, ...(names && { names }) }, timeoutMs).catch(() => -1)
+      // A failed poll counts as one change, because the member's rows become `unknown`.
+      version = await this.#changed.at(id, { version, ...(names && { names }) }, timeoutMs).catch(() => FAILED)
       if (version !== before && !signal.aborted) onChange()
-      await delay(clock, limits.ledgerPollPauseMs, signal).catch(() => {})
+      if (version === FAILED) await delay(clock, limits.ledgerPollRetryMs, signal).catch(() => {})
     }
   }
 }

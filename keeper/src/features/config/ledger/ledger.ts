@@ -7,6 +7,7 @@ import { readPaths } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
+import type { Needed } from '../../../runtime/cluster-rows.js'
 import type { RemoteSession } from '../../../session/hub/remote-sessions.js'
 import type { Session } from '../../../session/stream/session.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
@@ -30,6 +31,8 @@ export interface LedgerOptions {
 export class Ledger {
   readonly #options: LedgerOptions
   readonly #listeners = new Set<(change: LedgerChange) => void>()
+  readonly #waits = new Set<() => void>()
+  #notifiedAt = Number.NEGATIVE_INFINITY
   #namesWithRemovedRows = new Set<string>()
   #hasAllChanged = false
   #isScheduled = false
@@ -38,9 +41,32 @@ export class Ledger {
     this.#options = options
   }
 
-  query({ name, namespace = DEFAULT_NAMESPACE }: LedgerQuery): LedgerEntry[] {
-    const names = name === undefined ? this.#names(namespace) : [name]
-    return names.flatMap((each) => this.#entries(namespace, each))
+  /** Of this member's subscriptions, only the `wanted` ones become rows. */
+  query(
+    { name, names, namespace = DEFAULT_NAMESPACE }: LedgerQuery,
+    needed: Needed = () => true,
+    wanted: (row: Subscription) => boolean = () => true,
+  ): LedgerEntry[] {
+    const readers = this.#options.readers()
+    const remote = [...this.#options.remote()]
+    const unanswered = remote.filter(({ record, since }) => needed(record.member, since))
+    const read = new Set(readers.names(namespace))
+    return (names ?? (name === undefined ? this.#names(namespace) : [name])).flatMap((each) => {
+      const own = this.subscriptions(namespace, each)
+      // A process with a session at any member gets no second row for its HTTP reads.
+      const others = [...this.#remote(namespace, each, read.has(each) ? remote : unanswered)]
+      const rows = [...own.filter(wanted).map((row) => row.entry()), ...others]
+      if (!read.has(each)) return rows
+      const known = [...own.map(({ outbox }) => outbox.session.identity), ...others].map(processKeyOf)
+      return [...rows, ...readers.entries(namespace, each, new Set(known))]
+    })
+  }
+
+  /** The subscriptions to a config that have a row. */
+  subscriptions(namespace: string, name: string): Subscription[] {
+    const interest = this.#options.index.find(namespace, name)
+    if (!interest) return []
+    return [...interest.groups.values()].flatMap((group) => group.members.filter((row) => row.listed))
   }
 
   /** The connected rows of the default namespace. `own` are this member's sessions; remote ones are not scanned. */
@@ -58,7 +84,7 @@ export class Ledger {
     }
     const names = new Set([...this.#subscribedNames(namespace), ...readers().names(namespace)])
     return [...names].sort().flatMap((name) => {
-      const rows = this.#rows(namespace, name).map((row) => row.entry())
+      const rows = this.subscriptions(namespace, name).map((row) => row.entry())
       const read = readers().size === 0 ? [] : readers().entries(namespace, name, new Set(rows.map(processKeyOf)))
       return [...rows, ...read.filter((row) => !isHidden(row))].filter(({ connected }) => connected)
     })
@@ -69,13 +95,21 @@ export class Ledger {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Schedules the listeners. `gone` names a config that lost a row. Does nothing without listeners. */
+  /** Calls `wait` at once whenever a row may have changed. Returns the unsubscribe function. */
+  onEachChange(wait: () => void): () => void {
+    this.#waits.add(wait)
+    return () => this.#waits.delete(wait)
+  }
+
+  /** Schedules the listeners. `gone` names a config that lost a row. */
   changed(gone?: string): void {
+    for (const wait of this.#waits) wait()
     if (this.#listeners.size === 0) return
     if (gone !== undefined) this.#namesWithRemovedRows.add(gone)
     if (this.#isScheduled) return
     this.#isScheduled = true
-    this.#options.clock.setTimer(this.#options.coalesceMs, () => this.#notify())
+    const { clock, coalesceMs } = this.#options
+    clock.setTimer(Math.max(0, this.#notifiedAt + coalesceMs - clock.monotonic()), () => this.#notify())
   }
 
   /** Processes joined or left at some member, so the rows of all configs may have changed. */
@@ -85,15 +119,9 @@ export class Ledger {
     this.changed()
   }
 
-  #entries(namespace: string, name: string): LedgerEntry[] {
-    const { readers, remote } = this.#options
-    const own = [...this.#rows(namespace, name).map((row) => row.entry()), ...this.#remote(namespace, name, remote())]
-    if (readers().size === 0) return own
-    return [...own, ...readers().entries(namespace, name, new Set(own.map(processKeyOf)))]
-  }
-
   /** A row of state `unknown` for each remote session that the config is meant for. */
-  *#remote(namespace: string, name: string, sessions: Iterable<Omit<RemoteSession, 'id'>>): Iterable<LedgerEntry> {
+  *#remote(namespace: string, name: string, sessions: readonly Omit<RemoteSession, 'id'>[]): Iterable<LedgerEntry> {
+    if (sessions.length === 0) return
     const desiredFor = desiredConfig(this.#options.store, namespace, name)
     for (const { namespace: own, record, since } of sessions) {
       const { identity, member } = record
@@ -122,6 +150,7 @@ export class Ledger {
   }
 
   #notify(): void {
+    this.#notifiedAt = this.#options.clock.monotonic()
     const names = this.#namesWithRemovedRows
     for (const interest of this.#options.index.all()) {
       if (interest.ledgerDirty) names.add(interest.name)
@@ -131,12 +160,6 @@ export class Ledger {
     this.#namesWithRemovedRows = new Set()
     this.#hasAllChanged = this.#isScheduled = false
     for (const listener of this.#listeners) listener(change)
-  }
-
-  #rows(namespace: string, name: string): Subscription[] {
-    const interest = this.#options.index.find(namespace, name)
-    if (!interest) return []
-    return [...interest.groups.values()].flatMap((group) => group.members.filter((row) => row.listed))
   }
 
   #names(namespace: string): string[] {
@@ -150,4 +173,5 @@ export class Ledger {
   }
 }
 
-const processKeyOf = ({ cluster, role, instance }: LedgerEntry): string => processKey({ cluster, role, instance })
+const processKeyOf = ({ cluster, role, instance }: Pick<LedgerEntry, 'cluster' | 'role' | 'instance'>): string =>
+  processKey({ cluster, role, instance })

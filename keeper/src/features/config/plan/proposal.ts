@@ -9,12 +9,11 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { getOrInsert } from '../../../base/maps.js'
 import type { CompileOutput } from '../../../compiler/types.js'
 import type { Guard, PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
-import { contentOf, digestOf } from '../records/digest.js'
+import { digestOf } from '../records/digest.js'
 import { type OtherOwner, otherOwnersOf, sourceFinder, staleProblems, treeDigest } from '../records/owners.js'
 import type { FilesState, HeldName, PublishOptions, PublishView } from '../types.js'
 import { withDependents } from './dependents.js'
@@ -59,16 +58,15 @@ export function propose(
   const before = source?.published ?? {}
   const known = new Set([...folder.configs.keys(), ...Object.keys(before)])
   const names = [...known, ...revivedNames(view, folder, known, options)]
-  const liveDigestOf = liveDigests(view)
   const losses = checkout && !takeover ? new LostUpdates(view, folder, checkout, place) : undefined
-  const isIntervened = (name: string): boolean => liveDigestOf(name) !== digestIn(before, name)
+  const isIntervened = (name: string): boolean => view.content(name) !== digestIn(before, name)
   const { released, holdOf, doubts, forPeople } = holdsOf(view, { folder, names, losses, isIntervened }, options)
 
   // Releasing an edited config also publishes the configs that depend on it, because the edit changed them too.
   const freed = withDependents([...options.release, ...released], output.configs)
   const isRestorable = (name: string): boolean => (restorable?.includes(name) ?? true) && mayPublish(name)
   const isChanged = (name: string): boolean => digestIn(digests, name) !== digestIn(before, name)
-  const differs = (name: string): boolean => liveDigestOf(name) !== digestIn(digests, name)
+  const differs = (name: string): boolean => view.content(name) !== digestIn(digests, name)
   const isClaimed = (name: string): boolean =>
     isChanged(name) || (!holdOf.has(name) && (freed.has(name) || (isRestorable(name) && differs(name))))
   const leftOut = leftOutOf(view, { folder, names, differs }, [...holdOf.keys()], options.leftOut ?? [])
@@ -121,12 +119,6 @@ export function propose(
         )
       : staleProblems(view, source, { tree, claimed: claimedDigests }, options),
   }
-}
-
-/** Returns a function that gives the digest of a live config. It reads each config once, because there may be thousands. */
-function liveDigests(view: PublishView): (name: string) => string {
-  const known = new Map<string, string>()
-  return (name) => getOrInsert(known, name, () => contentOf(view.config(name)?.record))
 }
 
 /** The configs that neither the folder nor the source's record has, and that an intervention has revived or removed. */

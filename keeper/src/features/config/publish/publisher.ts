@@ -38,7 +38,7 @@ import { planTakeBack } from '../plan/take-back.js'
 import { planUndo } from '../plan/undo.js'
 import { SecretValues } from '../push/secret-values.js'
 import { ownersOf } from '../records/owners.js'
-import { viewOf } from '../records/view.js'
+import { rememberingViews, type Views, viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
 import type {
   EditRequest,
@@ -92,6 +92,7 @@ export class Publisher {
   readonly #random: Random
   readonly #writer: ChangeSetWriter
   readonly secrets: SecretValues
+  readonly views: Views
   readonly neverTakesBack: boolean
   readonly #keyWarnings: PublisherOptions['keyWarnings']
   /** Why this member must not publish (E_SETTINGS_DIFFER); undefined when it may. */
@@ -109,7 +110,8 @@ export class Publisher {
     this.neverTakesBack = options.neverTakesBack === true
     this.refusedHere = refusedHere
     this.secrets = new SecretValues(member.store, options.sealingKeys)
-    const hooks = { onPublished, checkChange, collectChangeWarnings, readers }
+    this.views = rememberingViews(member)
+    const hooks = { views: this.views, onPublished, checkChange, collectChangeWarnings, readers }
     this.#writer = new ChangeSetWriter({ member, clock, random, secrets: this.secrets, ...hooks })
   }
 

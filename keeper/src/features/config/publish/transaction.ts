@@ -1,7 +1,6 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { getOrInsert } from '../../../base/maps.js'
 import type { Random } from '../../../base/random.js'
 import { newestChangeSets } from '../../../model/history.js'
 import type { ClientRequest } from '../../../model/records/request.js'
@@ -20,8 +19,7 @@ import { accessWarnings } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
 import { plannedWatch } from '../plan/watch.js'
 import type { SecretValues } from '../push/secret-values.js'
-import { ProcessLabels } from '../records/process-labels.js'
-import { viewOf } from '../records/view.js'
+import type { Views } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { urlRefusal } from './secret-urls.js'
@@ -40,6 +38,7 @@ export interface ChangeSetWriterOptions {
   readonly onPublished: (published: Published) => void
   readonly readers: () => Promise<Readers>
   readonly secrets: SecretValues
+  readonly views: Views
 }
 
 /** One change set to write. */
@@ -74,8 +73,6 @@ export interface WriteRequest extends Pick<Change, 'rights' | 'permission' | 'wa
 export class ChangeSetWriter {
   readonly #options: ChangeSetWriterOptions
   #last: Promise<unknown> = Promise.resolve()
-  /** By namespace. */
-  readonly #labels = new Map<string, ProcessLabels>()
 
   constructor(options: ChangeSetWriterOptions) {
     this.#options = options
@@ -141,13 +138,9 @@ export class ChangeSetWriter {
   }
 
   async #planAndWrite(write: WriteRequest, readers: Readers): Promise<PublishResult | undefined> {
-    const { member, clock } = this.#options
+    const { member, clock, views } = this.#options
     const { storeEpoch } = member.status().identity
-    const view = {
-      ...viewOf(member.store, write.namespace, this.#labelsOf(write.namespace), clock.wall()),
-      readers,
-      storeEpoch,
-    }
+    const view = { ...views(write.namespace, clock.wall()), readers, storeEpoch }
     const plan = await hidingSecrets(write, () => write.plan(view))
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>
@@ -270,10 +263,6 @@ export class ChangeSetWriter {
       ...(found.record.secret && { secret: found.record.secret }),
       ...stepsOf(readRollout(store, namespace, changeSet)?.record.roles),
     }
-  }
-
-  #labelsOf(namespace: string): ProcessLabels {
-    return getOrInsert(this.#labels, namespace, () => new ProcessLabels().watch(this.#options.member, namespace))
   }
 }
 

@@ -96,8 +96,12 @@ export class Outbox implements RowConfigs {
     return this.files.length === 0 ? this.subscriptions : [...this.subscriptions, ...this.files]
   }
 
+  listed(): Subscription[] {
+    return this.rows.filter((row) => row.listed)
+  }
+
   entries(): LedgerEntry[] {
-    return this.rows.filter((row) => row.listed).map((row) => row.entry())
+    return this.listed().map((row) => row.entry())
   }
 
   /** A process that keeps a value which the keepers have lost is not behind. The problem `went-back` names it. */
@@ -314,6 +318,10 @@ export class Subscription implements Subscriber {
     this.interest = interest
   }
 
+  get name(): string {
+    return this.interest.name
+  }
+
   get labels(): Readonly<Record<string, string>> {
     return this.outbox.session.labels
   }
@@ -388,34 +396,42 @@ export class Subscription implements Subscriber {
     return this.group.target.kind === 'value' || this.push > 0 || this.runHash !== ''
   }
 
+  /** The revision under which the process got these bytes may be newer than the target's. */
+  get wantedRevision(): number {
+    const { hash, revision } = this.group.target
+    return this.hash === hash ? Math.max(revision, this.revision) : revision
+  }
+
   /** The subscription as a ledger row. */
   entry(): LedgerEntry {
     const { identity, connected, member } = this.outbox.session
     const { target } = this.group
     const wouldRound = this.outbox.wouldRound(this)
     const restart = this.#restart
-    return {
-      name: this.interest.name,
+    const { current, taken } = this
+    // Spreads would make this several times slower, and a list has thousands of rows.
+    const entry: { -readonly [Key in keyof LedgerEntry]: LedgerEntry[Key] } = {
+      name: this.name,
       cluster: identity.cluster,
       role: identity.role,
       instance: identity.instance,
-      // The revision under which the process got these bytes may be newer than the target's.
-      wantedRevision: this.hash === target.hash ? Math.max(target.revision, this.revision) : target.revision,
+      wantedRevision: this.wantedRevision,
       wantedHash: target.hash,
-      ...(target.source?.record.keepsSource && syntaxOf(target.source.record.files[0]) && { followsSource: true }),
       revision: this.runRevision,
       hash: this.runHash,
       state: stateNames[this.state] ?? 'unknown',
       reason: this.reason,
       atUnixMs: this.atUnixMs,
-      current: this.current,
-      ...(this.taken && this.current && { taken: this.taken }),
-      ...(restart && { state: 'received', ...this.untilRestart, ...restart }),
+      current,
       connected,
       member,
-      ...(this.lacksTarget && !wouldRound && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),
-      // The keeper refuses the value for the process, which keeps the one that it has.
-      ...(wouldRound && { state: 'rejected', reason: wouldRoundReason }),
     }
+    if (target.source?.record.keepsSource && syntaxOf(target.source.record.files[0])) entry.followsSource = true
+    if (taken && current) entry.taken = taken
+    if (restart) Object.assign(entry, { state: 'received' }, this.untilRestart, restart)
+    // The keeper refuses the value for the process, which keeps the one that it has.
+    if (wouldRound) Object.assign(entry, { state: 'rejected', reason: wouldRoundReason })
+    else if (this.lacksTarget) Object.assign(entry, { lacking: true, dueUnixMs: this.outbox.dueUnixMs })
+    return entry
   }
 }

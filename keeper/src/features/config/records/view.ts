@@ -7,14 +7,17 @@ import { readPlaced } from '../../../model/placements.js'
 import { readJoinedLabels, readProcess } from '../../../model/process.js'
 import { readConfigs, readPaths, readRecord, readRecords } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
-import { recordKey } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { secretsViewOf } from '../../../model/secret-writes.js'
 import { readShutOut } from '../../../model/shut-out.js'
 import { readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
+import type { Member } from '../../../node/types.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
+import { contentOf } from './digest.js'
+import { liveDigests } from './live-digests.js'
 import { ProcessLabels } from './process-labels.js'
 import { respellingOf } from './respelling.js'
 
@@ -28,6 +31,7 @@ export function viewOf(
   return {
     ...secretsViewOf(store, namespace),
     config: (name) => readRecord(store, namespace, 'config', name),
+    content: (name) => contentOf(readRecord(store, namespace, 'config', name)?.record),
     createRevision: (name) => store.get('system', recordKey(namespace, 'config', name))?.createRevision ?? 0,
     hold: (name) => readRecord(store, namespace, 'hold', name),
     hasWaveEnded: (id) => readRecord(store, namespace, 'wave', id) !== undefined,
@@ -75,5 +79,18 @@ export function viewOf(
     hasOlderKeepers: store.clusterVersion() < sinceVersion.verdicts,
     watched: (revision) => readWatched(store, revision),
     placed: (role) => readPlaced(store, role),
+  }
+}
+
+/** Gives views that remember what each publish and plan reads of all processes and configs. */
+export type Views = (namespace: string, nowMs: number) => PublishView
+
+export function rememberingViews(member: Member): Views {
+  let known: { readonly labels: ProcessLabels; readonly content: PublishView['content'] } | undefined
+  return (namespace, nowMs) => {
+    // A client may name any namespace, and the watches never end.
+    if (namespace !== DEFAULT_NAMESPACE) return viewOf(member.store, namespace, new ProcessLabels(), nowMs)
+    known ??= { labels: new ProcessLabels().watch(member, namespace), content: liveDigests(member, namespace) }
+    return { ...viewOf(member.store, namespace, known.labels, nowMs), content: known.content }
   }
 }

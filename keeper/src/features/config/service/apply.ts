@@ -11,7 +11,7 @@ import type {
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { CompileOutput, Diagnostic, SourceTree } from '../../../compiler/types.js'
+import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
 import { reasonFor } from '../../../model/revert-reasons.js'
 import { wireRollout } from '../../../model/rollout/planned.js'
@@ -24,35 +24,12 @@ import { driftDiagnostics } from '../plan/drift.js'
 import { rerunRefusal } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
-import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
+import { ledgerChanges, ledgerView } from './ledger-view.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
-import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
+import { gather } from './tree-gatherer.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { type Differ, differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
-
-interface TreeMessage<Header> extends Pick<ApplyRequest__Output, 'file' | 'problem'> {
-  readonly header?: Header | null
-}
-
-/** Reads the files that a client sends for an apply or an edit. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
-export async function gather<Header>(
-  requests: AsyncIterable<TreeMessage<Header>>,
-  bounds: TreeBounds = limits,
-): Promise<{ header: Header; tree: SourceTree }> {
-  const gatherer = new TreeGatherer(bounds)
-  let header: Header | undefined
-  for await (const request of requests) {
-    if (request.header) {
-      if (header) throw new KeeperError('E_FRAME_ORDER', 'an apply or an edit has one header')
-      header = request.header
-    } else if (!header) throw new KeeperError('E_FRAME_ORDER', 'the first message of an apply or an edit is its header')
-    else if (request.file) gatherer.piece(request.file)
-    else if (request.problem) gatherer.problem(diagnosticOf(request.problem))
-  }
-  if (!header) throw new KeeperError('E_FRAME_ORDER', 'an apply or an edit begins with a header')
-  return { header, tree: gatherer.tree() }
-}
 
 /**
  * Publishes the directory and sends the result. If the client asked to wait, it then sends ledger views until enough
@@ -64,7 +41,7 @@ export async function apply(
   sink: Sink<ApplyResponse>,
   caller: Caller,
 ): Promise<void> {
-  const { header, result } = await gatheredAndPublished(context, requests, caller)
+  const { header, result } = await gatheredAndPublished(context, requests, sink, caller)
   sink.send({ result })
   // A `waitShare` of 0 means that the client does not wait.
   if (!result.ok || !result.changed || header.waitShare === 0) return
@@ -75,17 +52,20 @@ export async function apply(
 async function gatheredAndPublished(
   context: ConfigContext,
   requests: AsyncIterable<ApplyRequest__Output>,
+  sink: Sink<ApplyResponse>,
   caller: Caller,
 ): Promise<{ header: ApplyHeader__Output; result: WirePublishResult }> {
-  const { header, tree } = await gather(requests)
+  const { header, tree } = await gather(requests, { parts: context.parts, principal: caller.principal, sink })
   if (!(header.waitShare >= 0 && header.waitShare <= 1)) {
     throw new KeeperError('E_INVALID_ARGUMENT', `wait_share is a share between 0 and 1, not ${header.waitShare}`)
   }
   const namespace = header.namespace || DEFAULT_NAMESPACE
   // Read before the compile, because a takeover may take only from the sources that were owners at the request.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
-  const output = await context.compiler.compile(tree, { source: header.source })
-  await context.member.linearizableRead({ signal: caller.signal })
+  const [output] = await Promise.all([
+    context.compiler.compile(tree, { source: header.source }),
+    context.member.linearizableRead({ signal: caller.signal }),
+  ])
   requireDirectory(caller, header, output)
   return { header, result: await publish(context, header, { output, seen }, caller) }
 }
@@ -213,7 +193,7 @@ async function follow(
   let isRestarting = false
   try {
     for (;;) {
-      const entries = await ledgerEntries(context, namespace, names)
+      const entries = await context.push.cluster.query({ namespace, names })
       const rollout = readRollout(context.member.store, namespace, changeSet)
       if (rollout?.record.ended?.as === 'reverted')
         throw new KeeperError(

@@ -25,7 +25,7 @@ test.each<Partial<LedgerEntry>>([
   const [row] = fixture.hub.configs.ledger({ name: 'push/room' })
   const revision = await fixture.publish({ 'push/room.yaml': 'max: 2\n' })
   const before = { ...row, ...said, hash: row?.wantedHash }
-  const cluster = { query: async () => ({ rows: [before], unreachable: [] }), watch: () => {} }
+  const cluster = { arrivals: async () => ({ rows: [before], unreachable: [] }), watch: () => {} }
   const others = { hub: { nameOf: () => 'n2' }, push: { cluster, readers: fixture.hub.configs.readers } }
   const context = {
     member: fixture.member,

@@ -12,6 +12,7 @@ import type {
 import { Changes } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { groupBy } from '../../../base/lists.js'
 import { mapYielding } from '../../../base/map-yielding.js'
 import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
@@ -34,7 +35,7 @@ import type { RollbackRequest } from '../requests.js'
 import type { ConfigDelta } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
-import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
+import { ledgerChanges, ledgerView } from './ledger-view.js'
 import { type Requester, requesterOf, spreadOf } from './publish-request.js'
 import { secretHistory } from './secret-history.js'
 import { differFor } from './wire-difference.js'
@@ -113,11 +114,12 @@ async function list(
 ): Promise<ConfigSummary[]> {
   const { store } = context.member
   const { rows } = await context.push.cluster.query({ namespace })
+  const byName = groupBy(rows, ({ name }) => name)
   const sourceOf = sourceFinder(viewOf(store, namespace))
   return readConfigs(store, namespace)
     .filter(({ record }) => record.name.startsWith(prefix))
     .map(({ record, modRevision }) => {
-      const entries = rows.filter(({ name }) => name === record.name)
+      const entries = byName.get(record.name) ?? []
       // Only a source's own files (its settings and `_shared/` files) are listed with their source.
       const source = isOwnFile(record.name) ? sourceOf(record.name) : undefined
       return {
@@ -195,7 +197,7 @@ async function ledger(context: ConfigContext, request: { name: string; namespace
   const { name, namespace } = { ...request, namespace: request.namespace || DEFAULT_NAMESPACE }
   const names = name === '' ? undefined : [name]
   const [entries, keys] = await Promise.all([
-    ledgerEntries(context, namespace, names),
+    context.push.cluster.query({ namespace, names }),
     context.push.keys.reports({ namespace, names }),
   ])
   if (name !== '' && entries.rows.length === 0 && !readRecord(context.member.store, namespace, 'config', name))

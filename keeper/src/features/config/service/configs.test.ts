@@ -10,7 +10,7 @@ import type {
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
 import { type ApiFixture, bidi, openApi, type SessionCall, Stream } from '../../../session/grpc/testing/api-fixture.js'
-import { gather } from './apply.js'
+import { gather } from './tree-gatherer.js'
 
 let fixture: ApiFixture
 beforeEach(async () => {
@@ -142,7 +142,7 @@ test.each([
       yield { file: { path: `f${sent}.yaml`, bytes: Buffer.alloc(40), last: true } } as ApplyRequest__Output
     }
   }
-  await expect(gather(requests(), bounds)).rejects.toMatchObject({
+  await expect(gather(requests(), undefined, bounds)).rejects.toMatchObject({
     code: 'E_TOO_LARGE',
     message: expect.stringContaining(words),
   })

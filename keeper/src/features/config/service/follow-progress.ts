@@ -1,7 +1,7 @@
 /** Counts the processes of a followed change against the goal of its wait. */
 
 import type { Unbridged } from '../../../model/bridge.js'
-import { roleOf } from '../../../model/process.js'
+import { pathOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
 import type { Settled } from '../../../model/verdict/settled.js'
@@ -10,7 +10,7 @@ import type { Told } from '../../../model/verdict/trial.js'
 import { type LedgerStatus, worse } from '../../../session/ledger-status.js'
 import type { Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
-import { isRefusal, type LedgerSummary, processKey } from './followed-ledger.js'
+import { isRefusal, type LedgerSummary } from './followed-ledger.js'
 import type { Followed } from './settling.js'
 
 /** The processes to count, and how many must apply. */
@@ -71,7 +71,7 @@ export function progressOf(
   }
   const processes = [...all.values()]
   // Leave out skipped and unhealthy processes, because `unsettled` lists them.
-  const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
+  const missing = ledger.missing.filter(({ entry }) => (all.get(pathOf(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, how]) => (all.get(path) === 'applied' ? [how] : []))
   const healthy = [...assessed.values()].flatMap(({ is, sight }) => (is === 'healthy' ? sight : []))

@@ -1,20 +1,21 @@
 /** Changes.Follow: reports a change set's progress until enough processes have applied it, or too many refused it. */
 
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
+import { Changes } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
+import { countRecords } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Settled } from '../../../model/verdict/settled.js'
 import { verdictOnWire } from '../../../model/verdict/trial.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { LedgerStatus } from '../../../session/ledger-status.js'
 import type { ConfigContext } from '../context.js'
-import { ProcessLabels } from '../records/process-labels.js'
 import { type Goal, type Progress, progressOf } from './follow-progress.js'
 import { withVerdict } from './follow-verdict.js'
 import { type Row, readLedger } from './followed-ledger.js'
-import { ledgerChanges, rowOf } from './ledger-view.js'
+import { rowOf } from './ledger-view.js'
 import { type Hearing, SettlingProcesses } from './settling.js'
 
 export async function followChange(
@@ -26,21 +27,28 @@ export async function followChange(
   const wanted = goalOf(request)
   const timeoutMs = Math.min(request.timeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
   await awaitRevision(context, wanted.revision, signal)
+  const { clock, member } = context
+  const ended = new AbortController()
+  const changes = new Changes(ended.signal)
+  let before: Progress | undefined
+  const wake = (): void => changes.note()
   // Only the default namespace has roles.
   const settling =
-    request.settled && wanted.namespace === DEFAULT_NAMESPACE ? new SettlingProcesses(context, wanted) : undefined
-  const ended = new AbortController()
-  const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
+    request.settled && wanted.namespace === DEFAULT_NAMESPACE ? new SettlingProcesses(context, wanted, wake) : undefined
+  const unlisten = member.onApplied(() => before?.unbridged[0] && wake())
+  const endsAt = clock.monotonic() + timeoutMs
+  const cancel = clock.setTimer(timeoutMs, () => ended.abort())
   signal.addEventListener('abort', () => ended.abort(), { once: true })
-  const changes = ledgerChanges(context, wanted.names, ended.signal)
-  const labels = new ProcessLabels()
+  const mayLack = wanted.count > 0 || wanted.share < 1 ? limits.waitOpenPushes : 0
+  const pushMs = countRecords(member.store, wanted.namespace, 'instance') * limits.waitPushPerProcessMs
   const isOneView = typeof request.watchMs === 'number'
   const isOver = ({ enough, cannotSucceed }: Progress): boolean =>
     ended.signal.aborted || enough || cannotSucceed || isOneView
-  let before: Progress | undefined
   try {
     for (;;) {
-      const ledger = await readLedger(context, wanted, labels)
+      const leftMs = isOneView ? 0 : Math.max(0, endsAt - clock.monotonic())
+      const holdMs = Math.min(leftMs, Math.max(limits.waitHealthMs, before ? 0 : pushMs))
+      const ledger = await readLedger(context, wanted, { holdMs, mayLack })
       const progressBy = (hearing: Hearing | undefined): Progress => {
         const counted = progressOf(context, wanted, ledger, hearing?.settled)
         return settling && hearing
@@ -52,22 +60,29 @@ export async function followChange(
       const view = recent && !isOver(recent) ? recent : progressBy(await settling?.hear(ledger.readers))
       const over = isOver(view)
       const troubled = (over && (await settling?.troubled())) || []
-      before = view
       sink.send({
         ...wireView(context, view, over),
         ...(request.settled && { settling: { ...wireSettling(view, over), troubled } }),
         ...(over && view.verdict && { verdict: verdictOnWire(view.verdict) }),
       })
       if (over) return
+      // Most waits end with their first view, and need no watch. A row may have changed since that view.
+      if (!before) {
+        context.push.cluster.watch(wanted.names, ended.signal, wake)
+        wake()
+      }
+      before = view
       await sink.writable()
-      // Poll as well, because health and the end of a burst of joins depend on time, not only on events.
-      const healthMs = settling?.pauseMs ?? (view.joining > 0 ? limits.reconnectStormOverMs : undefined)
-      const pauseMs = view.unbridged.length > 0 ? limits.bridgeWaitMs : healthMs
+      // The end of a burst of joins changes no row.
+      const joinsMs = view.joining > 0 ? limits.reconnectStormOverMs : undefined
+      const pauseMs = view.unbridged.length > 0 ? limits.bridgeWaitMs : joinsMs
       // After the timeout one last view shows the missing processes.
-      await changes.waitAtMost(context.clock, pauseMs).catch(() => {})
+      await changes.waitAtMost(clock, pauseMs).catch(() => {})
       if (signal.aborted) return
     }
   } finally {
+    unlisten()
+    settling?.close()
     cancel()
     ended.abort()
   }

@@ -1,17 +1,18 @@
 /** What the ledger says of each process about a followed change. */
 
+import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, inAudience, matches, variantFor } from '../../../model/audience.js'
 import { pathOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
+import { labelsOf } from '../../../model/records/process.js'
 import { isInSnapshot } from '../../../model/restored.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { Delivery } from '../../../model/status/row.js'
 import { type LedgerStatus, ledgerStatusOf, worse } from '../../../session/ledger-status.js'
 import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
-import type { ProcessLabels } from '../records/process-labels.js'
-import { ledgerEntries } from './ledger-view.js'
+import type { Arrived, WaitQuery } from '../ledger/arrivals.js'
 import { changedSecretTest } from './secret-history.js'
 import { type Followed, type Reader, type Readers, readsNone } from './settling.js'
 
@@ -38,25 +39,38 @@ export interface LedgerSummary {
 export async function readLedger(
   context: ConfigContext,
   wanted: Followed,
-  known: ProcessLabels,
+  hold: Pick<WaitQuery, 'holdMs' | 'mayLack'>,
 ): Promise<LedgerSummary> {
-  const { rows, unreachable, joining = 0 } = await ledgerEntries(context, wanted.namespace, wanted.names)
+  const { namespace, names, revision, selector } = wanted
+  const gathered = await context.push.cluster.arrivals({ namespace, names, revision, selector, ...hold })
+  const { rows, unreachable, joining = 0 } = gathered
   const silent = new Set(unreachable)
-  const labels = byProcess(known.read(context.member.store, wanted.namespace))
-  const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
+  const labels = new Map<string, Labels | undefined>()
+  const labelsAt = (path: string): Labels | undefined => {
+    const identity = readRecord(context.member.store, namespace, 'instance', path)?.record.identity
+    return identity && labelsOf(identity)
+  }
+  const records = new Map<string, ReturnType<typeof awaitedRecord>>()
   const namesChangedSecret = changedSecretTest(context.member.store, wanted)
   const isRestored = isInSnapshot(context.member.store, wanted.revision)
+  const entries = rows.filter((row) => 'name' in row)
+  const readers = readersIn(rows.filter((row) => 'instances' in row))
+  // A process that is changing members may be known at both. As with two rows, the connected one counts.
+  for (const entry of entries) if (entry.connected) readers.delete(pathOf(entry))
+  const open = entries.filter((entry) => !readers.has(pathOf(entry)))
   const worst = new Map<string, LedgerStatus>()
+  for (const path of readers.keys()) worst.set(path, 'applied')
   const weakest = new Map<string, Taken>()
-  const readers = new Map<string, Reader>()
   /** By process: the worst of its rows that the change has touched. */
   const touched = new Map<string, Row>()
   const missing: Row[] = []
-  for (const entry of rows) {
-    const key = processKey(entry)
-    const own = labels.get(key)
+  for (const entry of open) {
+    const key = pathOf(entry)
+    const own = getOrInsert(labels, key, () => labelsAt(key))
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
-    const record = records.get(entry.name)?.(own ?? ownLabels(entry))
+    const record = getOrInsert(records, entry.name, () => awaitedRecord(context, wanted, entry.name))(
+      own ?? ownLabels(entry),
+    )
     // The member of the process may not know of the secret's change yet.
     const hashes = own ? [hashFor(record?.record, own)] : (record?.record.variants.map(({ hash }) => hash) ?? [''])
     // A reader by HTTP may have any variant. It gets secrets if its value is none of the stored ones.
@@ -76,6 +90,17 @@ export async function readLedger(
   }
   return { worst, weakest, readers, missing, unreachable, joining }
 }
+
+function readersIn(arrived: readonly Arrived[]): Map<string, Reader> {
+  const readers = new Map<string, Reader>()
+  for (const { role, isChanged, instances, appliedMs } of arrived) {
+    const delivery = isChanged ? hasChange : readsNone
+    instances.forEach((instance, at) => void readers.set(`${role}/${instance}`, { delivery, appliedMs: appliedMs[at] }))
+  }
+  return readers
+}
+
+const hasChange: Delivery = { state: 'has' }
 
 const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
   applied: 'has',
@@ -138,10 +163,5 @@ export function currentStatus(
 
 const lackingStatus = (entry: LedgerEntry, silent: ReadonlySet<number>): LedgerStatus =>
   ledgerStatusOf({ ...entry, lacking: true }, silent, false)
-
-export const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
-  pathOf({ cluster, role, instance })
-
-const byProcess = (all: readonly Labels[]): Map<string, Labels> => new Map(all.map((one) => [processKey(one), one]))
 
 const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ cluster, role, instance })

@@ -14,20 +14,6 @@ const ackState: Record<LedgerEntry['state'], keyof typeof AckState> = {
   failed: 'ACK_STATE_FAILED',
 }
 
-/** Gathers the ledger entries of the configs `names` from all members. Without `names`, it covers all configs. */
-export async function ledgerEntries(
-  context: ConfigContext,
-  namespace: string,
-  names?: readonly string[],
-): Promise<Gathered<LedgerEntry>> {
-  const { cluster } = context.push
-  if (!names) return cluster.query({ namespace })
-  const each = await Promise.all(names.map((name) => cluster.query({ namespace, name })))
-  const unreachable = [...new Set(each.flatMap((one) => one.unreachable))]
-  const joining = each.reduce((most, one) => Math.max(most, one.joining ?? 0), 0)
-  return { rows: each.flatMap((one) => one.rows), unreachable, joining }
-}
-
 /**
  * Watches the ledger rows of the configs `names`, or all rows, until `signal` aborts. The result's `wait` resolves once
  * a row has changed since the previous `wait`, so a slow reader skips intermediate states.

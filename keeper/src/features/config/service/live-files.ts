@@ -26,10 +26,11 @@ import { viewOf } from '../records/view.js'
 import type { EditRequest } from '../requests.js'
 import { reviewConfig } from '../review/review-config.js'
 import type { PublishView } from '../types.js'
-import { gather, refusals, wireDiagnostics, wireResult } from './apply.js'
+import { refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
 import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { gather } from './tree-gatherer.js'
 import { differFor } from './wire-difference.js'
 
 /** Rejects with E_NOT_FOUND if a config is not live, or if the source has no config that the client may read. */

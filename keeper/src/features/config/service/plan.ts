@@ -24,13 +24,13 @@ import { renderWarnings } from '../publish/render-warnings.js'
 import { urlRefusal } from '../publish/secret-urls.js'
 import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
-import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import type { PublishView } from '../types.js'
-import { gather, wireDiagnostics, wirePath } from './apply.js'
+import { wireDiagnostics, wirePath } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
+import { gather } from './tree-gatherer.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { differFor, type ReviewedDiffs } from './wire-difference.js'
 import { maySee, wireTouches } from './wire-touches.js'
@@ -42,7 +42,7 @@ export async function plan(
   caller: Caller,
 ): Promise<void> {
   const { rights, signal } = caller
-  const { header, tree } = await gather(requests)
+  const { header, tree } = await gather(requests, { parts: context.parts, principal: caller.principal, sink })
   const namespace = header.namespace || DEFAULT_NAMESPACE
   const { clusterId, storeEpoch } = context.member.status().identity
   checkCluster(header, clusterId)
@@ -58,7 +58,7 @@ export async function plan(
     context.push.cluster.readers(),
   ])
   const wallMs = context.clock.wall()
-  const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers, storeEpoch }
+  const view = { ...context.publisher.views(namespace, wallMs), readers, storeEpoch }
   const { output, release } = asStored(view, request)
   const options = {
     takeover: false,

@@ -2,11 +2,12 @@
 
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { matches } from '../../../model/audience.js'
 import { runsWantedProgram } from '../../../model/health.js'
 import { changeSetAt } from '../../../model/history.js'
-import { instanceOf, roleOf } from '../../../model/process.js'
-import { hasRecord, readPaths, readRecord } from '../../../model/read.js'
+import { instanceOf, processKinds, roleOf } from '../../../model/process.js'
+import { hasRecord, inOnePass, readPaths, readRecord } from '../../../model/read.js'
 import { hasListMark } from '../../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, readRole, readRoleNames, roleFileName } from '../../../model/role.js'
@@ -26,8 +27,10 @@ import {
   verdictAt,
 } from '../../../model/verdict/told.js'
 import { type Told, worseOf } from '../../../model/verdict/trial.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
+import { NextLook } from './next-look.js'
 
 export interface Followed {
   readonly namespace: string
@@ -46,8 +49,8 @@ export type Readers = ReadonlyMap<string, Reader>
 
 /** One look at the processes. */
 export interface Hearing {
-  readonly at: number
   readonly settled: ReadonlyMap<string, Settled>
+  readonly statuses: StatusReader
   readonly leader: LeaderProgress
   /** The revisions whose verdicts count: the followed one, or else those of the live configs that are not proven. */
   readonly revisions: readonly number[]
@@ -59,6 +62,9 @@ export interface Hearing {
 
 export const readsNone: Delivery = { state: 'has', isUnchanged: true }
 
+/** A change of one of these may end a wait. */
+const watchedKinds = [...processKinds, 'lastword', 'unlisted', 'slot', 'host', 'verdict', 'rollout'] as const
+
 export class SettlingProcesses {
   readonly #context: ConfigContext
   readonly #followed: Followed
@@ -67,9 +73,12 @@ export class SettlingProcesses {
   readonly #hasLists: boolean
   /** The processes so far, because one that exits loses its ledger rows. */
   readonly #counted = new Set<string>()
+  readonly #next: NextLook
+  readonly #unwatch: () => void
   #last: Hearing | undefined
 
-  constructor(context: ConfigContext, followed: Followed) {
+  /** `wake` is called when another look is due. */
+  constructor(context: ConfigContext, followed: Followed, wake: () => void) {
     const { store } = context.member
     const set = changeSetAt(store, judgedRevisionOf(store, followed.revision))
     this.#context = context
@@ -77,11 +86,18 @@ export class SettlingProcesses {
     this.#concerned = new Concerned(store, followed.names, followed.revision)
     this.#old = new OldProblems(store, set?.wallMs ?? context.quorum.moment().nowMs)
     this.#hasLists = followed.names.some((name) => hasLists(store, name))
+    this.#next = new NextLook(context.clock, wake)
+    this.#unwatch = watchRecords(context.member, DEFAULT_NAMESPACE, watchedKinds, () => this.#next.after(this.#restMs))
   }
 
-  /** The pause between two looks. */
-  get pauseMs(): number {
-    return Math.max(limits.waitHealthMs, this.#counted.size / 10)
+  close(): void {
+    this.#unwatch()
+    this.#next.cancel()
+  }
+
+  /** The least time between two looks, so that records that keep changing do not keep the keeper busy. */
+  get #restMs(): number {
+    return Math.max(limits.ledgerCoalesceMs, this.#counted.size * limits.waitRestPerProcessMs)
   }
 
   get storesVerdicts(): boolean {
@@ -90,7 +106,7 @@ export class SettlingProcesses {
 
   /** The last look, unless the next one is due. */
   get recent(): Hearing | undefined {
-    return this.#last && this.#context.clock.monotonic() - this.#last.at < this.pauseMs ? this.#last : undefined
+    return this.#next.isDue ? undefined : this.#last
   }
 
   /** The concerned processes that are not fine. */
@@ -99,7 +115,8 @@ export class SettlingProcesses {
     const roles = [...new Set(Array.from(this.#counted, roleOf))]
     if (roles.length === 0) return []
     const faulty = await rows.gather({ roles, onlyFaulty: true })
-    const statuses = new StatusReader(member.store, quorum.moment(), faulty.rows)
+    const heard = faulty.rows.length === 0 ? this.recent : undefined
+    const statuses = heard?.statuses ?? new StatusReader(member.store, quorum.moment(), faulty.rows)
     return troubledOf(roles.flatMap((role) => [...statuses.ofRole(role)]).filter(([path]) => this.#counted.has(path)))
   }
 
@@ -116,6 +133,8 @@ export class SettlingProcesses {
     const { member, clock, quorum, progressAtLeader } = this.#context
     const { store } = member
     const { names, revision } = this.#followed
+    this.#next.begin()
+    const beganMs = quorum.moment().nowMs
     this.#count(readers)
     const paths = groupBy([...this.#counted], roleOf)
     // A change that goes back during the wait is no longer live, and must still fail it.
@@ -132,24 +151,45 @@ export class SettlingProcesses {
     ])
     const moment = quorum.moment()
     const scene = { store, moment, now: at, statuses: new StatusReader(store, moment, gathered?.rows), rows: undefined }
-    const standingOf = this.#standings({ revisions, leader })
+    const { standingOf, notes } = this.#standings({ revisions, leader })
     const wait = { nowMs: moment.nowMs, hasLists: this.#hasLists }
     const settled = new Map<string, Settled>()
     for (const [role, some] of paths) {
       const reslotting = new Map(this.#concerned.hasFileOf(role) ? readPendingForSlots(store, role) : [])
-      for (const sight of this.#look(scene, role, some, readers).filter(({ presence }) => presence !== 'left')) {
-        const { path } = sight
-        const own = { appliedMs: readers.get(path)?.appliedMs ?? 0, reslots: reslotting.get(path) }
-        settled.set(path, settledOf(sight, { ...wait, ...own, standing: standingOf(path) }))
+      const look = this.#lookerAt(scene, role)
+      const settle = (path: string, reader: Reader | undefined): Settled => {
+        const own = { appliedMs: reader?.appliedMs ?? 0, reslots: reslotting.get(path) }
+        return settledOf(look(path, reader), { ...wait, ...own, standing: standingOf(path) })
       }
+      const { deploy, slots } = scene.statuses.roleAt(role)
+      const notable = scene.statuses.ofRole(role)
+      const isPlainRole = !deploy && !slots && !this.#hasLists && reslotting.size === 0
+      // Processes that are done and plainly well share their delivery, and the look at the first stands for all.
+      const alike = new Map<Delivery, Settled>()
+      const note = (path: string): void => {
+        const reader = readers.get(path)
+        const isPlain = isPlainRole && reader?.delivery.state === 'has' && !notable.has(path) && !notes.has(path)
+        const one = isPlain ? getOrInsert(alike, reader.delivery, () => settle(path, reader)) : settle(path, reader)
+        if (one.sight.presence !== 'left') settled.set(path, one)
+      }
+      inOnePass(store, () => some.forEach(note))
     }
+    let steadyMs = 0
+    for (const one of settled.values()) steadyMs = Math.max(steadyMs, one.steadyMs ?? 0)
+    if (steadyMs > 0) this.#next.after(steadyMs - beganMs + 1)
+    // Metrics and timeouts change no record.
+    this.#next.after(Math.max(limits.waitHealthMs, this.#restMs))
     const isHarming = this.#old.bystandersOf(store, names, moment.nowMs).length > 0
     const countsErrors = [...paths.keys()].some((role) => readRole(store, role).errors)
-    this.#last = { at, settled, leader, revisions, isHarming, countsErrors }
+    this.#last = { settled, statuses: scene.statuses, leader, revisions, isHarming, countsErrors }
     return this.#last
   }
 
-  #standings(known: Pick<Hearing, 'revisions' | 'leader'>): (path: string) => Standing {
+  /** `notes` has the paths of which the verdict says something of their own. */
+  #standings(known: Pick<Hearing, 'revisions' | 'leader'>): {
+    readonly standingOf: (path: string) => Standing
+    readonly notes: ReadonlySet<string>
+  } {
     const { store } = this.#context.member
     const { is, tally, role } = this.verdict(known) ?? {}
     const watches = Object.values(known.leader.watches).flatMap((one) => one ?? [])
@@ -163,12 +203,13 @@ export class SettlingProcesses {
     ])
     const failing = new Set(watches.flatMap((one) => one.failing))
     const gone = new Set(watches.flatMap((one) => one.gone))
-    return (path) => {
+    const standingOf = (path: string): Standing => {
       if (sick.has(path)) return 'sick'
       if (is === 'good' || gone.has(path)) return 'gone'
       if (is !== 'pending') return 'blamed'
       return failing.has(path) ? 'failing' : 'open'
     }
+    return { standingOf, notes: new Set([...sick, ...failing, ...gone]) }
   }
 
   /** Also counts the instances that a changed role file asks for, and those that are down or have ended. */
@@ -197,7 +238,7 @@ export class SettlingProcesses {
       if (isForAll || matches(selector, concerned.labelsOf(path))) this.#counted.add(path)
   }
 
-  #look(scene: Scene, role: string, paths: readonly string[], readers: Readers): Sight[] {
+  #lookerAt(scene: Scene, role: string): (path: string, reader: Reader | undefined) => Sight {
     const { store, statuses } = scene
     const { revision } = this.#followed
     const rollout = rolloutAt(store, revision)
@@ -210,12 +251,12 @@ export class SettlingProcesses {
       hasProgram: (process, spec) => !hasRoleFile || runsWantedProgram(process, spec),
     }
     const known = statuses.ofRole(role)
-    return paths.map((path) => {
-      const delivery = readers.get(path)?.delivery ?? (hasRecord(store, 'instance', path) ? readsNone : undefined)
+    return (path, reader) => {
+      const delivery = reader?.delivery ?? (hasRecord(store, 'instance', path) ? readsNone : undefined)
       const isReached = rollout?.hasReached(role, instanceOf(path)) ?? true
       const sighting = { path, delivery, isReached, reachedMs: this.#old.changeMs, isConcerned: true }
       return lookAt(scene, terms, sighting, known.get(path))
-    })
+    }
   }
 }
 

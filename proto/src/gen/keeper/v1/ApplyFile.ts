@@ -6,6 +6,7 @@ export interface ApplyFile {
   'bytes'?: (Buffer | Uint8Array | string);
   'last'?: (boolean);
   'length'?: (number);
+  'part'?: (number);
 }
 
 export interface ApplyFile__Output {
@@ -13,4 +14,5 @@ export interface ApplyFile__Output {
   'bytes': (Buffer);
   'last': (boolean);
   'length': (number);
+  'part': (number);
 }

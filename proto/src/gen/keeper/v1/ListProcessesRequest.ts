@@ -8,6 +8,7 @@ export interface ListProcessesRequest {
   'sessionsOnly'?: (boolean);
   'withAgentUsage'?: (boolean);
   'withReaders'?: (boolean);
+  'withoutSession'?: (boolean);
 }
 
 export interface ListProcessesRequest__Output {
@@ -17,4 +18,5 @@ export interface ListProcessesRequest__Output {
   'sessionsOnly': (boolean);
   'withAgentUsage': (boolean);
   'withReaders': (boolean);
+  'withoutSession': (boolean);
 }
