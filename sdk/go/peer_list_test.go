@@ -133,3 +133,20 @@ func TestAListOutlastsARestoreUntilItsInstancesReturn(t *testing.T) {
 	expect(&pb.Presence{Whole: true, Incomplete: true, Peers: moved}, "room-0", "room-2")
 	expect(&pb.Presence{}, "room-0")
 }
+
+func TestAFewPicksAreTheFirstOfManyPicks(t *testing.T) {
+	peers := followRooms(0)
+	for number := range uint32(200) {
+		peer := roomPeer(number, 4)
+		peer.Labels = map[string]string{"zone": fmt.Sprint("z", number%3)}
+		peer.Addresses = map[string]string{"tcp": fmt.Sprintf("h%d:%d", number%40, 80+number%2)}
+		peer.Load = 1 + number%5
+		tell(peers, peer)
+	}
+	for _, options := range [][]PickOption{nil, {ByKey("a")}, {ByKey("b"), Near(map[string]string{"zone": "z1"})}} {
+		few, many := namesOf(peers.PickN(20, options...)), namesOf(peers.PickN(200, options...))
+		if !slices.Equal(few, many[:20]) {
+			t.Errorf("20 picks are %v, and the first of 200 are %v", few, many[:20])
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 
 	"example.com/keeper/internal/hash"
 	"example.com/keeper/internal/pb"
@@ -114,6 +115,7 @@ type view struct {
 	choosable []candidate
 	holders   map[int]*Instance
 	slots     int
+	domains   func() []failureDomains // of each choosable instance; computed at the first call
 }
 
 type candidate struct {
@@ -138,6 +140,7 @@ func compareScored(a *Instance, aScore uint32, b *Instance, bScore uint32) int {
 
 func newView(all []*listed, slots int) *view {
 	v := &view{all: all, slots: slots}
+	v.domains = sync.OnceValue(func() []failureDomains { return domainsOf(v.choosable) })
 	active, present := 0, 0
 	for _, one := range all {
 		if one.State == Active {
@@ -203,88 +206,103 @@ func (v *view) pickAny() *Instance {
 	return first.Instance
 }
 
-func (v *view) pickMany(q Question) []Instance {
-	isWanted := func(one *Instance) bool { return len(q.Except) == 0 || !one.has(q.Except) }
-	s := scatter{count: q.Count, shared: map[failureDomain]int{}}
+// sortedFromPicks is the number of picks from which a sort costs less than the comparisons that it saves.
+const sortedFromPicks = 32
+
+// pickMany adds, in each step, the best-ranked of the instances that share the fewest failure domains with the chosen
+// ones. A step is one pass over the list, so a few picks need no sort.
+func (v *view) pickMany(q Question) (chosen []Instance) {
 	var holder *Instance
 	// With a key, the holder of its slot comes first. If only one instance is wanted, a vacant slot gives none.
-	if q.HasKey && v.slots > 0 && q.Count > 0 {
+	if q.HasKey && v.slots > 0 {
 		if holder = v.pick(q.Key); holder == nil && q.Count == 1 {
 			return nil
-		} else if holder != nil && isWanted(holder) {
-			s.over([]*Instance{holder})
 		}
 	}
-	ranked, hashed := slices.Clone(v.choosable), hash.Text(q.Key)
-	slices.SortStableFunc(ranked, func(a, b candidate) int {
+	hashed := hash.Text(q.Key)
+	ranking := func(at, other int32) int {
+		a, b := v.choosable[at], v.choosable[other]
 		if q.HasKey {
 			return compareScored(a.Instance, a.score(hashed), b.Instance, b.score(hashed))
 		}
 		return cmp.Or(cmp.Compare(a.Load, b.Load), cmp.Compare(b.Weight, a.Weight))
-	})
-	var near, far []*Instance
-	for _, one := range ranked {
-		switch {
-		case one.Instance == holder || !isWanted(one.Instance):
-		case one.has(q.Near):
-			near = append(near, one.Instance)
-		default:
-			far = append(far, one.Instance)
+	}
+	domains := v.domains()
+	taken := make([]int32, domainKinds*len(domains))
+	for _, left := range v.groups(q, holder) {
+		isSorted := q.Count-len(chosen) >= sortedFromPicks
+		if isSorted {
+			slices.SortStableFunc(left, ranking)
+		}
+		for len(left) > 0 && len(chosen) < q.Count {
+			best, least := 0, int32(math.MaxInt32)
+			for place, at := range left {
+				shared := taken[domains[at].zone] + taken[domains[at].host] + taken[domains[at].port]
+				if shared < least || shared == least && !isSorted && ranking(at, left[best]) < 0 {
+					best, least = place, shared
+				}
+				if isSorted && least == 0 {
+					break
+				}
+			}
+			own := domains[left[best]]
+			taken[own.zone]++
+			taken[own.host]++
+			taken[own.port]++
+			chosen = append(chosen, *v.choosable[left[best]].Instance)
+			left = slices.Delete(left, best, best+1)
 		}
 	}
-	s.over(near)
-	s.over(far)
-	return s.chosen
+	return chosen
 }
 
-// failureDomain is something that instances may fail together with: a zone, a host or a port.
-type failureDomain struct{ kind, name string }
-
-func domainsOf(one *Instance) (domains []failureDomain) {
-	if zone, has := one.Labels["zone"]; has {
-		domains = append(domains, failureDomain{"zone", zone})
-	}
-	for name, address := range one.Addresses {
-		counts := len(one.Addresses) == 1 || name == one.firstAddress
-		if host, port, hasPort := strings.CutLast(address, ":"); counts && hasPort {
-			domains = append(domains, failureDomain{"host", host}, failureDomain{"port", port})
+// groups returns the indexes in choosable of the instances without q.Except: the holder, those with q.Near, the others.
+func (v *view) groups(q Question, holder *Instance) [][]int32 {
+	var held, near []int32
+	far := make([]int32, 0, len(v.choosable))
+	for at, one := range v.choosable {
+		switch {
+		case len(q.Except) > 0 && one.has(q.Except):
+		case one.Instance == holder:
+			held = append(held, int32(at))
+		case len(q.Near) > 0 && one.has(q.Near):
+			near = append(near, int32(at))
+		default:
+			far = append(far, int32(at))
 		}
+	}
+	return [][]int32{held, near, far}
+}
+
+// failureDomains are what an instance may fail together with.
+type failureDomains struct{ zone, host, port int }
+
+const domainKinds = 3
+
+// domainsOf numbers the failure domains of a list from 0. An instance without a zone or an address gets numbers of its own.
+func domainsOf(list []candidate) []failureDomains {
+	next := 0
+	numberIn := func(numbers map[string]int, name string, isSet bool) int {
+		if number, isKnown := numbers[name]; isSet && isKnown {
+			return number
+		} else if isSet {
+			numbers[name] = next
+		}
+		next++
+		return next - 1
+	}
+	zones, hosts, ports := map[string]int{}, map[string]int{}, map[string]int{}
+	domains := make([]failureDomains, len(list))
+	for at, one := range list {
+		zone, hasZone := one.Labels["zone"]
+		var first string
+		for name, address := range one.Addresses {
+			if len(one.Addresses) == 1 || name == one.firstAddress {
+				first = address
+			}
+		}
+		host, port, hasPort := strings.CutLast(first, ":")
+		domains[at] = failureDomains{numberIn(zones, zone, hasZone), numberIn(hosts, host, hasPort), numberIn(ports, port, hasPort)}
 	}
 	return domains
-}
-
-// scatter chooses instances that share as few failure domains as possible.
-type scatter struct {
-	count  int
-	chosen []Instance
-	shared map[failureDomain]int
-}
-
-// over adds instances from ranked until count are chosen. Each step takes the best-ranked of those that share the
-// fewest failure domains with the chosen ones.
-func (s *scatter) over(ranked []*Instance) {
-	if len(s.chosen) >= s.count {
-		return
-	}
-	domains := make([][]failureDomain, len(ranked))
-	for at, one := range ranked {
-		domains[at] = domainsOf(one)
-	}
-	for len(ranked) > 0 && len(s.chosen) < s.count {
-		best, least := 0, math.MaxInt
-		for at := 0; at < len(ranked) && least > 0; at++ {
-			shares := 0
-			for _, one := range domains[at] {
-				shares += s.shared[one]
-			}
-			if shares < least {
-				best, least = at, shares
-			}
-		}
-		s.chosen = append(s.chosen, *ranked[best])
-		for _, one := range domains[best] {
-			s.shared[one]++
-		}
-		ranked, domains = slices.Delete(ranked, best, best+1), slices.Delete(domains, best, best+1)
-	}
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { limits as keeperLimits } from '../../../keeper/src/base/limits.js'
 import { limits } from '../limits.js'
 import { createTestKeeper } from '../testing/test-keeper.js'
-import { drawByWeight, firstByKey } from './pick.js'
+import { Picker } from './pick.js'
 import { ScriptedControl } from './testing/scripted-control.js'
 
 test('many changes make one report a second, and a new session gets the last', async () => {
@@ -38,14 +38,14 @@ test('what a keeper would refuse is refused at the call', async () => {
 })
 
 test('picks follow the weights, and a new weight moves keys only to or from its instance', () => {
-  const listOf = (...weights) => weights.map((weight, at) => ({ name: `r${at}`, weight })) as never
+  const listOf = (...weights) => new Picker(weights.map((weight, at) => ({ name: `r${at}`, weight })) as never)
   const [before, after] = [listOf(undefined, 100, 200), listOf(undefined, 100, 600)]
   const keys = Array.from({ length: 8_000 }, (_, at) => `user-${at}`)
   const shareOf = (picks) => picks.filter(({ name }) => name === 'r2').length / picks.length
-  expect(shareOf(keys.map((key) => firstByKey(after, key)))).toBeCloseTo(0.75, 1.5)
-  expect(shareOf(keys.map((_, at) => drawByWeight(after, at / keys.length)))).toBe(0.75)
-  const moved = keys.filter((key) => firstByKey(before, key)?.name !== firstByKey(after, key)?.name)
-  expect(shareOf(moved.map((key) => firstByKey(after, key)))).toBe(1)
+  expect(shareOf(keys.map((key) => after.first(key)))).toBeCloseTo(0.75, 1.5)
+  expect(shareOf(keys.map((_, at) => after.draw(at / keys.length)))).toBe(0.75)
+  const moved = keys.filter((key) => before.first(key)?.name !== after.first(key)?.name)
+  expect(shareOf(moved.map((key) => after.first(key)))).toBe(1)
 })
 
 test('the test keeper passes metadata and weights on', async () => {

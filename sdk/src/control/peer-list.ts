@@ -2,7 +2,7 @@ import { type Peer__Output, type Presence__Output, toSafe } from '@keeper/proto/
 import { checkFunction, invalidArgument } from '../arguments.js'
 import type { Runtime } from '../runtime.js'
 import { advertOf } from './advert.js'
-import { choosable, chooseAmong, drawByWeight, firstByKey, holderOf, namesOf, slotOf } from './pick.js'
+import { choosable, namesOf, Picker, slotOf } from './pick.js'
 import type { Ask, AskedPeers, Instance, Known, LifeState, Peers, Strategy } from './types.js'
 
 /** The bits of `Peer.fields`, which name the fields that an update sets. */
@@ -31,9 +31,9 @@ export class PeerList {
   #kept: Map<string, Known> | undefined
   readonly #listeners = new Set<() => void>()
   #slots = 0
-  /** Lazily built arrays of `#known`. Callers may keep them, so a change replaces them and never edits them. */
+  /** Lazily built from `#known`. Callers may keep their arrays, so a change replaces them and never edits them. */
   #all: readonly Instance[] | undefined
-  #choosable: readonly Instance[] | undefined
+  #picker: Picker | undefined
 
   /** Undefined until the list is used. */
   #needsLoad: boolean | undefined
@@ -92,14 +92,13 @@ export class PeerList {
     return this.#slots
   }
 
-  get choosable(): readonly Instance[] {
-    if (this.#choosable) return this.#choosable
-    this.#choosable = choosable(this.#shown())
-    return this.#choosable
+  get picker(): Picker {
+    this.#picker ??= new Picker(choosable(this.#shown()))
+    return this.#picker
   }
 
-  holderOf(slot: number): Instance | undefined {
-    return holderOf(this.choosable, slot)
+  get choosable(): readonly Instance[] {
+    return this.picker.instances
   }
 
   /** Applies a frame. Returns whether the list should be saved, which a change of loads alone does not need. */
@@ -135,7 +134,7 @@ export class PeerList {
     this.#known = known
     this.#staged = undefined
     this.#all = undefined
-    this.#choosable = undefined
+    this.#picker = undefined
     for (const listener of [...this.#listeners])
       Promise.try(listener).catch((error) => this.#events?.listenerFailed(error))
   }
@@ -186,7 +185,7 @@ const loadOf = ({ load }: Peer__Output): number => (load > 0 ? (load - 1) / 20 :
 export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy?: Strategy): Peers {
   const choose = (ask: Ask): readonly Instance[] => {
     list.used(strategy !== undefined || ask.key === undefined)
-    if (!strategy) return chooseAmong(list.choosable, ask, list.slots)
+    if (!strategy) return list.picker.many(ask, list.slots)
     // A copy, because a strategy may sort its list.
     const chosen = strategy([...list.choosable], ask)
     // Throws if the strategy's result is invalid.
@@ -194,9 +193,8 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
     return chosen.slice(0, ask.count)
   }
   const lessLoadedOfTwo = () => {
-    const { choosable } = list
-    const any = () => drawByWeight(choosable, runtime.unit())
-    const [one, other] = [any(), any()]
+    const one = list.picker.draw(runtime.unit())
+    const other = list.picker.draw(runtime.unit())
     return one && other && other.load < one.load ? other : one
   }
   return {
@@ -206,7 +204,7 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
       if (strategy) return choose({ count: 1, ...(key !== undefined && { key }) })[0]
       list.used(key === undefined)
       if (key === undefined) return lessLoadedOfTwo()
-      return list.slots > 0 ? list.holderOf(slotOf(key, list.slots)) : firstByKey(list.choosable, key)
+      return list.slots > 0 ? list.picker.holderOf(slotOf(key, list.slots)) : list.picker.first(key)
     },
     pickMany(count, ask = {}) {
       checkCount(count)
@@ -243,7 +241,7 @@ const sharedPart = (list: PeerList): Pick<Peers, 'slot' | 'onChange'> => ({
     checkKey(key ?? null)
     list.used(false)
     const number = slotOf(key, list.slots)
-    return { number, holder: list.holderOf(number) }
+    return { number, holder: list.picker.holderOf(number) }
   },
   onChange(callback) {
     checkFunction('the callback', callback)
