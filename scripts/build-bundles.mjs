@@ -1,9 +1,11 @@
-// Bundles the command `keeper` and the compiler's thread into keeper/dist/bundles, each as one CommonJS file with its
+// Bundles the command `keeper` and the compiler's thread into keeper/dist/bundles, as CommonJS files with their
 // libraries. Node then reads one file instead of hundreds, and V8 can cache its code: see keeper/src/cli/start/.
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join, relative, resolve, sep } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { build } from 'esbuild'
+import { largeCommands } from '../keeper/dist/cli/start/command-name.js'
+import { descriptor } from '../proto/dist/gen/descriptor.js'
 
 const outdir = resolve('keeper/dist/bundles')
 
@@ -44,6 +46,43 @@ const places = {
   },
 }
 
+/** Saves work that a library or a generated module would do while it loads. */
+const lighter = {
+  name: 'lighter',
+  setup(builder) {
+    // Commander starts a process only for a subcommand in a file of its own.
+    builder.onResolve({ filter: /^node:child_process$/ }, ({ path, importer }) =>
+      packageOf(importer)?.name === 'commander' ? { path, namespace: 'unused' } : undefined,
+    )
+    builder.onLoad({ filter: /./, namespace: 'unused' }, () => ({ contents: 'export default {}' }))
+    // The descriptor has hundreds of messages, and a command reads a few.
+    builder.onLoad({ filter: /proto.dist.gen.descriptor\.js$/ }, () => ({
+      contents: `export const descriptor = ${withLazyParts(descriptor)}`,
+    }))
+  },
+}
+
+/** The code of a package of the descriptor. It parses a message or service from JSON at each access. */
+function withLazyParts({ nested, ...rest }) {
+  const parts = Object.entries(nested).map(([name, part]) =>
+    /^[a-z]/.test(name)
+      ? `${name}: ${withLazyParts(part)}`
+      : `get ${name}() { return JSON.parse(${JSON.stringify(JSON.stringify(part))}) }`,
+  )
+  return `{ ...${JSON.stringify(rest)}, nested: { __proto__: null, ${parts.join(', ')} } }`
+}
+
+const withoutLargeCommands = {
+  name: 'without-large-commands',
+  setup(builder) {
+    builder.onResolve({ filter: /^\.\/commands\// }, ({ path, kind }) =>
+      kind === 'dynamic-import' && largeCommands.has(basename(path, '.js'))
+        ? { path: 'program.cjs', external: true }
+        : undefined,
+    )
+  },
+}
+
 /** The licence of each bundled library, which must travel with its code. */
 function noticesOf(files) {
   const folders = new Set(files.flatMap((file) => packageOf(file)?.folder ?? []))
@@ -57,7 +96,7 @@ function noticesOf(files) {
 }
 
 /** The text of one bundle in ASCII, which V8 holds with one byte for each character, and the files that it contains. */
-async function bundle(entry) {
+async function bundle(entry, plugins) {
   const { outputFiles, metafile } = await build({
     entryPoints: [entry],
     bundle: true,
@@ -71,7 +110,10 @@ async function bundle(entry) {
     // A script that V8 takes from its cache cannot call `import()`.
     supported: { 'dynamic-import': false },
     legalComments: 'none',
-    plugins: [places],
+    // Names stay, for stacks and profiles. Node prints the line of an uncaught error, so lines stay short.
+    minifyWhitespace: true,
+    lineLimit: 200,
+    plugins: [lighter, places, ...plugins],
     metafile: true,
     write: false,
     logLevel: 'warning',
@@ -90,18 +132,21 @@ function asScript(text) {
   return `// ${hash}\n(function (module, require, __filename, __dirname) {\n${text}})\n`
 }
 
-const [launch, program, compiler] = await Promise.all([
-  bundle('keeper/dist/cli/start/launch.js'),
-  bundle('keeper/dist/cli/program.js'),
-  bundle('keeper/dist/compiler/worker/entry.js'),
-])
-const notices = noticesOf([launch, program, compiler].flatMap(({ inputs }) => inputs))
-const files = new Map([
-  ['launch.cjs', launch.text],
-  ['program.cjs', asScript(program.text)],
-  ['compiler.cjs', compiler.text],
-  ['NOTICES.txt', notices.join(`\n${'-'.repeat(80)}\n\n`)],
-])
+const entries = [
+  ['launch.cjs', 'cli/start/launch.js'],
+  ['relaunch.cjs', 'cli/start/relaunch.js'],
+  ['compiler.cjs', 'compiler/worker/entry.js'],
+  ['program.cjs', 'cli/program.js', asScript],
+  ['client.cjs', 'cli/program.js', asScript, withoutLargeCommands],
+]
+const bundles = await Promise.all(
+  entries.map(async ([name, entry, wrap = String, ...plugins]) => {
+    const { text, inputs } = await bundle(`keeper/dist/${entry}`, plugins)
+    return { name, text: wrap(text), inputs }
+  }),
+)
+const files = new Map(bundles.map(({ name, text }) => [name, text]))
+files.set('NOTICES.txt', noticesOf(bundles.flatMap(({ inputs }) => inputs)).join(`\n${'-'.repeat(80)}\n\n`))
 
 // A build without a change keeps the cached code.
 const isCurrent = ([name, text]) => existsSync(join(outdir, name)) && readFileSync(join(outdir, name), 'utf8') === text

@@ -11,10 +11,8 @@ if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
 }
 const { launch } = require('../dist/bundles/launch.cjs')
 
-// A command that runs out of work before it returns has failed.
-process.once('beforeExit', () => {
-  process.exitCode ??= 1
-})
+// A command that runs out of work before it returns has failed. `exit` saves the time in which Node frees its heap.
+process.once('beforeExit', () => process.exit(process.exitCode ?? 1))
 launch(process.argv.slice(2)).then((code) => {
   process.exitCode = code
   // gRPC cannot cancel a TLS handshake with a hung keeper, which would keep the process alive.

@@ -16,9 +16,14 @@ const typesIn = ({ fields = {}, nested = {} }: DescriptorNode): string[] => [
 function loadType(packageName: string, typeName: string): protobuf.Type {
   const parts = partsOf(packageName)
   const needed = new Set([typeName])
+  const nested: Record<string, DescriptorNode> = {}
   // The loop also visits the names that it adds, so it finds indirect dependencies too.
-  for (const name of needed) for (const type of typesIn(parts[name] ?? {})) needed.add(type)
-  const nested = Object.fromEntries(Object.entries(parts).filter(([name]) => needed.has(name)))
+  for (const name of needed) {
+    const part = parts[name]
+    if (!part) continue
+    nested[name] = part
+    for (const type of typesIn(part)) needed.add(type)
+  }
   return protobuf.Root.fromJSON({ nested } as protobuf.INamespace).lookupType(typeName)
 }
 
@@ -54,24 +59,28 @@ function service(packageName: string, name: string): ServiceDefinition {
   return Object.fromEntries(methods)
 }
 
-/** The services by their short names. */
-export const services = {
-  sessions: service('keeper.v1', 'Sessions'),
-  configs: service('keeper.v1', 'Configs'),
-  changes: service('keeper.v1', 'Changes'),
-  rollouts: service('keeper.v1', 'Rollouts'),
-  control: service('keeper.v1', 'Control'),
-  deploy: service('keeper.v1', 'Deploy'),
-  stacks: service('keeper.v1', 'Stacks'),
-  cluster: service('keeper.v1', 'Cluster'),
-  members: service('keeper.v1', 'Members'),
-  access: service('keeper.v1', 'Access'),
-  secrets: service('keeper.v1', 'Secrets'),
-  snapshots: service('keeper.v1', 'Snapshots'),
-  kv: service('keeper.v1', 'Kv'),
-  telemetry: service('keeper.v1', 'Telemetry'),
-  operations: service('keeper.v1', 'Operations'),
-  problems: service('keeper.v1', 'Problems'),
-  zookeeper: service('keeper.v1', 'ZooKeeper'),
-  health: service('grpc.health.v1', 'Health'),
+const fullNames = {
+  sessions: ['keeper.v1', 'Sessions'],
+  configs: ['keeper.v1', 'Configs'],
+  changes: ['keeper.v1', 'Changes'],
+  rollouts: ['keeper.v1', 'Rollouts'],
+  control: ['keeper.v1', 'Control'],
+  deploy: ['keeper.v1', 'Deploy'],
+  stacks: ['keeper.v1', 'Stacks'],
+  cluster: ['keeper.v1', 'Cluster'],
+  members: ['keeper.v1', 'Members'],
+  access: ['keeper.v1', 'Access'],
+  secrets: ['keeper.v1', 'Secrets'],
+  snapshots: ['keeper.v1', 'Snapshots'],
+  kv: ['keeper.v1', 'Kv'],
+  telemetry: ['keeper.v1', 'Telemetry'],
+  operations: ['keeper.v1', 'Operations'],
+  problems: ['keeper.v1', 'Problems'],
+  zookeeper: ['keeper.v1', 'ZooKeeper'],
+  health: ['grpc.health.v1', 'Health'],
 } as const
+
+/** The services by their short names. Each is built at its first use. */
+export const services = {} as Readonly<Record<keyof typeof fullNames, ServiceDefinition>>
+for (const [short, [packageName, name]] of Object.entries(fullNames))
+  Object.defineProperty(services, short, { enumerable: true, get: once(() => service(packageName, name)) })

@@ -1,4 +1,4 @@
-import type { Command } from 'commander'
+import { Command } from 'commander'
 
 /**
  * A command's line in `keeper --help`, and its module. The module of `apply` exports `applyCommand`. A command loads
@@ -94,15 +94,20 @@ export const isHiddenCommand = (name: string): boolean => Object.hasOwn(hidden, 
 /** These commands describe the others, so they need all of them. */
 const needAll: readonly string[] = ['completion', 'help']
 
-/** Loads the command `name`; all commands when `name` is unknown or needs them. */
+/** Loads the command `name`; all commands without a name, or if it needs them. */
 export function loadCommands(name?: string): Promise<Command[]> {
-  const found = entries.find((entry) => entry.name === name)
-  const wanted = found && !needAll.includes(found.name) ? [found] : entries
+  const wanted = name === undefined || needAll.includes(name) ? entries : entries.filter((entry) => entry.name === name)
   return Promise.all(wanted.map(commandOf))
 }
 
-async function commandOf({ name, summary, group, load }: (typeof entries)[number]): Promise<Command> {
-  const exported = `${name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}Command`
-  const create: () => Command = Reflect.get(await load(), exported)
-  return create().summary(summary).helpGroup(`${group}:`)
+/** The commands without their options and actions. That is enough for the overview, and to suggest a name. */
+export const commandOutlines = (): Command[] => entries.map((entry) => described(new Command(entry.name), entry))
+
+const described = (command: Command, { summary, group }: (typeof entries)[number]): Command =>
+  command.summary(summary).helpGroup(`${group}:`)
+
+async function commandOf(entry: (typeof entries)[number]): Promise<Command> {
+  const exported = `${entry.name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase())}Command`
+  const create: () => Command = Reflect.get(await entry.load(), exported)
+  return described(create(), entry)
 }

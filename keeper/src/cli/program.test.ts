@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { commandNames, loadCommands } from './commands.js'
 
+const bin = join(import.meta.dirname, '../../bin/keeper.js')
 /** The modules that the bundle is made of. It evaluates the same ones. */
 const program = new URL('../../dist/cli/program.js', import.meta.url)
 const running = `import('${program}').then(async ({ run }) => { process.exitCode = await run(process.argv.slice(1)) })`
@@ -42,6 +43,7 @@ test('each name is one of the command that it loads, in the order of --help', as
   for (const name of commandNames) expect((await loadCommands(name)).map((command) => command.name())).toContain(name)
 })
 
-test('a name that is none loads all of them, so that the nearest can be named', async () => {
-  expect(await loadCommands('aply')).toHaveLength(commandNames.length)
+test.each(['aply', 'serv'])('the unknown command %s is answered with the nearest name', (typed) => {
+  const { status, stderr } = spawnSync(process.execPath, [bin, typed], { encoding: 'utf8' })
+  expect([status, stderr]).toEqual([2, expect.stringMatching(/Did you mean (apply|serve)\?/)])
 })

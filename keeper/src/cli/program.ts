@@ -1,7 +1,7 @@
 import { Command, CommanderError, Option } from 'commander'
 import { asKeeperError, ExitCode, invalidArgument, type KeeperError } from '../base/errors.js'
 import { versionNumber } from '../base/version.js'
-import { isHiddenCommand, loadCommands } from './commands.js'
+import { commandNames, commandOutlines, isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
 import { shortReason } from './input/reason.js'
 import { exitCodeOf } from './output/exit-codes.js'
@@ -106,8 +106,8 @@ export async function run(argv: readonly string[], io: ProcessIo = process): Pro
   const program = bareProgram(io.env, io)
   try {
     // --version exits here, before any command is loaded.
-    const [name] = bareProgram(io.env, io).parseOptions([...argv]).operands
-    const commands = await loadCommands(name)
+    const [name = ''] = bareProgram(io.env, io).parseOptions([...argv]).operands
+    const commands = commandNames.includes(name) ? await loadCommands(name) : commandOutlines()
     removeShadowedOptions(
       program,
       commands.find((command) => command.name() === name),

@@ -1,7 +1,7 @@
 /** Measures text in the columns of a terminal: a Chinese character or an emoji takes two, a combining mark none. */
 
 import { createRequire } from 'node:module'
-import { LRUCache } from 'lru-cache'
+import type { LRUCache } from 'lru-cache'
 
 // The bundler follows the call below, because it has this name and a literal argument.
 const require = createRequire(import.meta.url)
@@ -10,7 +10,7 @@ const require = createRequire(import.meta.url)
 const measure = (text: string): number => (require('string-width') as typeof import('string-width')).default(text)
 
 /** The rows of a table repeat few runs. */
-const runWidths = new LRUCache<string, number>({ max: 256, memoMethod: measure })
+let runWidths: LRUCache<string, number> | undefined
 
 // The library takes microseconds for each character, so the most common ones are counted without it.
 const ownSigns = /[·…→×█░│]/g
@@ -27,7 +27,10 @@ export function widthOf(text: string): number {
   if (!nonAscii.test(text)) return text.length
   const rest = text.replace(ownSigns, ' ').replace(commonChinese, '  ')
   let width = rest.length
-  for (const run of rest.match(runs) ?? []) width += runWidths.memo(run) - run.length
+  for (const run of rest.match(runs) ?? []) {
+    runWidths ??= new (require('lru-cache') as typeof import('lru-cache')).LRUCache({ max: 256, memoMethod: measure })
+    width += runWidths.memo(run) - run.length
+  }
   return width
 }
 

@@ -1,4 +1,4 @@
-/** Loads the bundle that `scripts/build-bundles.mjs` makes of the program, with the code that V8 compiled in an earlier run. */
+/** Loads a bundle that `scripts/build-bundles.mjs` makes of the program, with the code that V8 compiled in an earlier run. */
 
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -8,6 +8,7 @@ import { Script } from 'node:vm'
 import { bundleFolder } from '../../base/bundle-folder.js'
 import type * as program from '../program.js'
 import { CodeCache } from './code-cache.js'
+import { largeCommands } from './command-name.js'
 
 export interface LoadedProgram {
   readonly run: typeof program.run
@@ -17,7 +18,7 @@ export interface LoadedProgram {
 
 /** Each command has its own cache, because V8 loads all of a cache, and a keeper's is several times that of `get`. */
 export function loadProgram(command: string): LoadedProgram {
-  const filename = join(bundleFolder, 'program.cjs')
+  const filename = join(bundleFolder, largeCommands.has(command) ? 'program.cjs' : 'client.cjs')
   // The bundle is ASCII, and Latin-1 is the cheapest way to decode that.
   const source = readFileSync(filename, 'latin1')
   // The first line is a comment with the hash of the rest. The tag stands for V8's version, its flags and the CPU.
