@@ -2,7 +2,7 @@
 // The entries share chunks, so that @keeper/sdk and @keeper/sdk/testing have the same classes.
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { transform } from 'esbuild'
+import { transformSync } from 'esbuild'
 import { rollup } from 'rollup'
 import { dts } from 'rollup-plugin-dts'
 
@@ -27,13 +27,45 @@ const withoutGrpc = {
   load: (id) => (id === 'proto-loader.d.ts' ? 'export type Long = never; export type MethodDefinition = never' : null),
 }
 
+const builtinImport = /^import (.+) from '(node:[\w/]+)';$/gm
+
 /**
- * The package has its code twice, and its types have the documentation.
+ * Loads each of Node's modules at its first use, because a service needs few of them. An `import` would also run every
+ * getter of the module, which loads further ones. The plugin drops the import, and points its names at a getter.
  * @type {import('rollup').Plugin}
  */
-const withoutComments = {
-  name: 'without-comments',
-  renderChunk: async (text) => (await transform(text, { charset: 'utf8' })).code,
+const lazyBuiltins = {
+  name: 'lazy-builtins',
+  resolveId: (id) => (id.startsWith('lazy:') ? id : null),
+  load: (id) =>
+    id.startsWith('lazy:')
+      ? `let loaded; export default { get exports() { return (loaded ??= process.getBuiltinModule('${id.slice('lazy:'.length)}')) } }`
+      : null,
+  transform(text) {
+    const define = {}
+    let imports = ''
+    const rest = text.replace(builtinImport, (_, clause, id) => {
+      const lazy = id.replace(/\W/g, '_')
+      imports += `import ${lazy} from 'lazy:${id}'\n`
+      const [whole, named = ''] = clause.split(/[{}]/)
+      for (const local of whole.match(/\w+(?=[, ]*$)/) ?? []) define[local] = `${lazy}.exports`
+      for (const [, name, local = name] of named.matchAll(/(\w+)(?: as (\w+))?/g))
+        define[local] = `${lazy}.exports.${name}`
+      return ''
+    })
+    return imports ? imports + transformSync(rest, { define }).code : null
+  },
+}
+
+/**
+ * V8 keeps the text of a script, with one byte for each character if all are ASCII. Names stay, for stacks and profiles,
+ * except in the generated codecs. Lines stay short, because Node prints the line of an uncaught error.
+ * @type {import('rollup').Plugin}
+ */
+const compact = {
+  name: 'compact',
+  transform: (text, id) => (id.endsWith('codecs.js') ? transformSync(text, { minify: true }).code : null),
+  renderChunk: (text) => transformSync(text, { minifyWhitespace: true, lineLimit: 200 }).code,
 }
 
 /** @type {(ending: string, plugins?: import('rollup').Plugin[]) => Promise<import('rollup').RollupBuild>} */
@@ -42,6 +74,8 @@ const read = (ending, plugins = []) =>
     input: Object.fromEntries(entries.map((entry) => [entry, `sdk/dist/${entry}${ending}`])),
     external: [/^node:/, '@grpc/grpc-js'],
     treeshake: { moduleSideEffects: 'no-external' },
+    // The helpers that tsc writes for `using` read `this` at the top level.
+    context: 'void 0',
     plugins,
     onwarn(warning) {
       if (warning.code !== 'CIRCULAR_DEPENDENCY') throw new Error(warning.message)
@@ -57,10 +91,18 @@ const into = (folder, ending) => ({
 })
 
 rmSync(out, { recursive: true, force: true })
-const code = await read('.js', [withoutComments])
-await code.write(into('dist', '.js'))
+const code = await read('.js', [lazyBuiltins, compact])
+// Each file costs time at the start, so the modules of a service are one chunk.
+const manualChunks = (id) => (/[\\/](testing[\\/][\w-]+|prometheus)\.js$/.test(id) ? undefined : 'shared')
+await code.write({ ...into('dist', '.js'), manualChunks })
 // Jest runs CommonJS without `import()`.
-await code.write({ ...into('dist/cjs', '.cjs'), format: 'cjs', esModule: true, dynamicImportInCjs: false })
+await code.write({
+  ...into('dist/cjs', '.cjs'),
+  manualChunks,
+  format: 'cjs',
+  esModule: true,
+  dynamicImportInCjs: false,
+})
 const types = await read('.d.ts', [withoutGrpc, dts({ respectExternal: true, tsconfig: 'tsconfig.base.json' })])
 await types.write(into('dist/cjs', '.d.ts'))
 // The package has its types once. An ES module can import those of CommonJS, but not the other way round.
