@@ -9,10 +9,10 @@ import { commonOptions, give, median, positive } from './report.js'
 
 const help = `npm run bench -- commands [--rounds 15] [--output json]
 
-Wall and CPU time of \`keeper get\` and \`keeper status\` as whole processes, in pairs with those of the newest release.
-Both ask one keeper of this tree.`
+Wall and CPU time of \`keeper kv get\`, \`get\`, \`status\`, \`ps\`, \`plan\` and \`apply\` as whole processes, in pairs with
+those of the newest release. Both ask one keeper of this tree. \`plan\` and \`apply\` find no change in a directory of one file.`
 
-const commands = ['get push/room', 'status']
+const commands = ['kv get job/leader', 'get push/room', 'status', 'ps', 'plan DIR', 'apply DIR']
 
 interface Times {
   readonly wallMs: number
@@ -25,12 +25,12 @@ interface Pair {
 }
 
 /** Runs a command of `program`, or of this tree. Throws if it fails. */
-async function timed(command: string, endpoint: string, program?: string): Promise<Times> {
+async function timed(args: readonly string[], endpoint: string, program?: string): Promise<Times> {
   const beganMs = performance.now()
   const beganCpuSeconds = ownCpuSeconds()
   const env = { KEEPER_ENDPOINTS: endpoint }
-  const { code, stderr } = await keeperProcess(command.split(' '), env, program)
-  if (code !== 0) throw new Error(`keeper ${command} ended with ${code}: ${stderr}`)
+  const { code, stderr } = await keeperProcess([...args], env, program)
+  if (code !== 0) throw new Error(`keeper ${args.join(' ')} ended with ${code}: ${stderr}`)
   return { wallMs: performance.now() - beganMs, cpuMs: (ownCpuSeconds() - beganCpuSeconds) * 1_000 }
 }
 
@@ -56,17 +56,20 @@ export async function commandsBench(argv: readonly string[]): Promise<void> {
   const { program } = await buildRelease(newestRelease)
   await withFolder(async (folder) => {
     const configDir = await writeTree(join(folder, 'config'), { 'push/room.yaml': 'maxConnections: 1000' })
-    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
     const measured = []
     try {
+      await until('the first key', () => timed(['kv', 'put', 'job/leader', 'n3'], keeper.endpoint).catch(() => false))
+      await timed(['apply', configDir], keeper.endpoint)
       for (const command of commands) {
-        // The first good run also fills the cache of compiled code.
-        await until(`keeper ${command}`, () => timed(command, keeper.endpoint).catch(() => false))
+        const args = command.split(' ').map((word) => (word === 'DIR' ? configDir : word))
+        // The first run fills the cache of compiled code.
+        for (const one of [undefined, program]) await timed(args, keeper.endpoint, one)
         const pairs: Pair[] = []
         while (pairs.length < rounds)
           pairs.push({
-            own: await timed(command, keeper.endpoint),
-            released: await timed(command, keeper.endpoint, program),
+            own: await timed(args, keeper.endpoint),
+            released: await timed(args, keeper.endpoint, program),
           })
         measured.push({ command, wallMs: summary(pairs, 'wallMs'), cpuMs: summary(pairs, 'cpuMs') })
       }

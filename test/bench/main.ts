@@ -25,6 +25,7 @@ import { isUsageError } from './report.js'
 import { repositoryBench } from './repository/bench.js'
 import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
+import { sdkBench } from './sdk.js'
 import { sitesBench } from './sites.js'
 import { slowBench } from './slow.js'
 import { soakBench } from './soak.js'
@@ -43,6 +44,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   polls: pollsBench,
   crowd: crowdBench,
   commands: commandsBench,
+  sdk: sdkBench,
   compile: compileBench,
   console: consoleBench,
   edit: editBench,
@@ -83,7 +85,8 @@ const help = `npm run bench -- NAME [OPTIONS]
   polls      thousands of HTTP long polls, answered by one change
   crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
   age        what a publish, the timeline and the status cost after thousands of publishes
-  commands   the time of \`keeper get\` and \`keeper status\`, beside the newest release
+  commands   the time of \`keeper kv get\` and five other commands, beside the newest release
+  sdk        the Node SDK's first config, its memory and its picks among 3,000, beside the newest release
   sites      the time of \`keeper status\` for nine keeper clusters, beside that for one
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process
