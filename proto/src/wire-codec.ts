@@ -30,7 +30,8 @@ const VALUE = 18
 
 /** One entry of a map of strings. */
 export function readEntry(reader: WireReader, end: number, into: Record<string, string>): void {
-  let [key, value] = ['', '']
+  let key = ''
+  let value = ''
   while (reader.at < end) {
     const tag = reader.varint()
     if (tag === KEY) key = reader.string()
@@ -60,9 +61,10 @@ export function readMessageEntry<Value>(
   setEntry(into, key, value)
 }
 
-/** Defines an own property, so that a key such as `__proto__` is safe. */
+/** Sets an own property, also for an inherited key such as `__proto__`. Defining one is several times slower. */
 function setEntry<Value>(into: Record<string, Value>, key: string, value: Value): void {
-  Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true })
+  if (!(key in into)) into[key] = value
+  else Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
 export function readPacked(reader: WireReader, end: number, into: number[]): void {
