@@ -28,7 +28,8 @@ interface Pair {
 async function timed(args: readonly string[], endpoint: string, program?: string): Promise<Times> {
   const beganMs = performance.now()
   const beganCpuSeconds = ownCpuSeconds()
-  const env = { KEEPER_ENDPOINTS: endpoint }
+  // Node would read the further CAs of this machine at each start.
+  const env = { KEEPER_ENDPOINTS: endpoint, NODE_EXTRA_CA_CERTS: '' }
   const { code, stderr } = await keeperProcess([...args], env, program)
   if (code !== 0) throw new Error(`keeper ${args.join(' ')} ended with ${code}: ${stderr}`)
   return { wallMs: performance.now() - beganMs, cpuMs: (ownCpuSeconds() - beganCpuSeconds) * 1_000 }
