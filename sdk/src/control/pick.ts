@@ -113,7 +113,8 @@ export class Picker {
     const bySlot = slots !== 0 && key !== undefined
     const holder = bySlot ? this.holderOf(slotOf(key, slots)) : undefined
     if (bySlot && !holder && count === 1) return []
-    const ranking = key === undefined ? this.#byLoad() : this.#byKey(key)
+    const byLoad: Ranking = (a, b) => compareLoads(instances[a] as Instance, instances[b] as Instance)
+    const ranking = key === undefined ? byLoad : this.#byKey(key)
     const chosen: Instance[] = []
     const taken = new Int32Array(DOMAIN_KINDS * instances.length)
     // A single pick needs no failure domains.
@@ -146,11 +147,6 @@ export class Picker {
     return (a, b) =>
       (ranks[b] as number) - (ranks[a] as number) ||
       compareScored(instances[a] as Instance, scoreAt(a), instances[b] as Instance, scoreAt(b))
-  }
-
-  #byLoad(): Ranking {
-    const { instances } = this
-    return (a, b) => compareLoads(instances[a] as Instance, instances[b] as Instance)
   }
 }
 

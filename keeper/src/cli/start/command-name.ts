@@ -18,22 +18,9 @@ export function commandNameOf(args: readonly string[]): string {
 
 /**
  * The commands that need a keeper, the agent, the compiler or another large part, or that describe all commands. Each
- * has the name of its module. The bundle `client.cjs` lacks them, because loading it is a large part of a short command.
+ * has the name of its module. The bundle `client.cjs` lacks them, so that the other commands start faster.
  */
-export const largeCommands: ReadonlySet<string> = new Set([
-  ...[
-    'serve',
-    'dev',
-    'snapshot',
-    'member',
-    'leader',
-    'upgrade',
-    'init',
-    'init-host',
-    'agent',
-    'exec',
-    'import',
-    'export',
-  ],
-  ...['check', 'types', 'schema', 'edit', 'scale', 'pull', 'diff', 'profile', 'console', 'completion', 'help'],
-])
+export const largeCommands: ReadonlySet<string> = new Set(
+  `serve dev snapshot member leader upgrade init init-host agent exec import export
+  check types schema edit scale pull diff profile console completion help`.split(/\s+/),
+)
