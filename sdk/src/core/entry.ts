@@ -34,7 +34,8 @@ let nextSubscription = 1
 export class Entry {
   readonly name: string
   readonly validators = new Validators()
-  readonly waiters = new Set<PromiseWithResolvers<void>>()
+  // The type is written out, because the types of a service may lack `PromiseWithResolvers`.
+  readonly waiters = new Set<{ promise: Promise<void>; resolve(): void; reject(error: unknown): void }>()
   /** The reference count. At 0 the config is unsubscribed. */
   wanted = 0
   /** Identifies the current subscription. A new number makes the client subscribe again. */
