@@ -2,6 +2,8 @@
 // read and write the same plain objects as proto-loader with the options of proto/src/services.ts.
 import protobuf from 'protobufjs'
 
+/** Commands read thousands of these rows, which takes protobufjs three times as long. They get only decoders. */
+const lists = ['ProcessList', 'ProcessesResponse', 'LedgerView']
 const roots = ['ClientFrame', 'ServerFrame', 'ConfigChange', 'Push', 'Status', 'KvWatchResponse']
 const scalars = {
   uint32: { type: 0, write: (value) => `writer.varint(${value} >>> 0)`, read: 'reader.varint()', zero: '0' },
@@ -14,8 +16,8 @@ const scalars = {
   bytes: { type: 2, write: (value) => `writer.bytes(${value})`, read: 'reader.bytes()', zero: 'noBytes' },
 }
 
-/** Every message that one of the roots may hold. */
-function reachable(root) {
+/** Every message that one of these may hold. */
+function reachable(root, names) {
   const found = new Map()
   const visit = (type) => {
     if (found.has(type.fullName)) return
@@ -23,7 +25,7 @@ function reachable(root) {
     for (const field of type.fieldsArray)
       if (field.resolve().resolvedType instanceof protobuf.Type) visit(field.resolvedType)
   }
-  for (const name of roots) visit(root.lookupType(`keeper.v1.${name}`))
+  for (const name of names) visit(root.lookupType(`keeper.v1.${name}`))
   return [...found.values()].sort((a, b) => a.name.localeCompare(b.name))
 }
 
@@ -178,16 +180,20 @@ function writeMessage(type) {
 }
 
 function writeEnum(type) {
+  const numbers = Object.entries(type.values).map(([key, value]) => `${key}: ${value}`)
+  return `const ${identifier(type)}Numbers: Record<string, number> = { ${numbers.join(', ')} }\n${readEnum(type)}`
+}
+
+function readEnum(type) {
   const name = identifier(type)
   const numbers = Object.entries(type.values)
-  return `const ${name}Numbers: Record<string, number> = { ${numbers.map(([key, value]) => `${key}: ${value}`).join(', ')} }
-const ${name}Names: Record<number, string> = { ${numbers.map(([key, value]) => `${value}: '${key}'`).join(', ')} }
+  return `const ${name}Names: Record<number, string> = { ${numbers.map(([key, value]) => `${value}: '${key}'`).join(', ')} }
 const ${name}Of = (number: number): string | number => ${name}Names[number] ?? number`
 }
 
 /** The text of proto/src/gen/codecs.ts. */
 export function codecsOf(root) {
-  const types = reachable(root)
+  const types = reachable(root, roots)
   const names = types.map(identifier)
   return `// Generated from the .proto files by \`npm run generate\`.
 import type { ${names.flatMap((name) => [name, `${name}__Output`]).join(', ')} } from './messages.js'
@@ -200,5 +206,21 @@ ${enumsOf(types).map(writeEnum).join('\n\n')}
 ${types.flatMap((type) => [writeMessage(type), readMessage(type)]).join('\n\n')}
 
 ${roots.map((name) => `export const encode${name} = (message: ${name}): Buffer => encode(write${name}, message)\nexport const decode${name} = (bytes: Uint8Array): ${name}__Output => decode(read${name}, bytes)`).join('\n')}
+`
+}
+
+/** The text of proto/src/gen/list-decoders.ts. */
+export function listDecodersOf(root) {
+  const types = reachable(root, lists)
+  return `// Generated from the .proto files by \`npm run generate\`.
+import type { ${types.map((type) => `${identifier(type)}__Output`).join(', ')} } from './messages.js'
+import { decode, type Mutable, readEntry } from '../wire-codec.js'
+import type { WireReader } from '../wire-reader.js'
+
+${[...enumsOf(types).map(readEnum), ...types.map(readMessage)].join('\n\n')}
+
+export const listDecoders: Readonly<Record<string, (bytes: Uint8Array) => object>> = {
+${lists.map((name) => `  ${name}: (bytes) => decode(read${name}, bytes),`).join('\n')}
+}
 `
 }

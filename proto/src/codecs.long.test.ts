@@ -2,6 +2,7 @@ import type { MessageTypeDefinition } from '@grpc/proto-loader'
 import protobuf from 'protobufjs'
 import { describe, expect, test } from 'vitest'
 import { descriptor } from './gen/descriptor.js'
+import { listDecoders } from './gen/list-decoders.js'
 import { clientFrame, configChange, definition, serverFrame, status } from './index.js'
 
 /** Numbers in [0, 1), the same each time. */
@@ -46,6 +47,14 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
 }
 
 const root = protobuf.Root.fromJSON(structuredClone(descriptor) as protobuf.INamespace).resolveAll()
+
+test.each(Object.entries(listDecoders))('the decoder of %s reads what protobufjs wrote', (name, decode) => {
+  const theirs = definition[`keeper.v1.${name}`] as unknown as MessageTypeDefinition<object, object>
+  for (let seed = 1; seed <= 100; seed++) {
+    const bytes = theirs.serialize(anyMessage(root.lookupType(`keeper.v1.${name}`), random(seed)))
+    expect(decode(bytes)).toEqual(theirs.deserialize(bytes))
+  }
+})
 
 describe.each([
   ['ClientFrame', clientFrame],

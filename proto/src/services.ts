@@ -6,6 +6,7 @@
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
 import protobuf from 'protobufjs/light.js'
 import { type DescriptorNode, messageForm, once, partsOf } from './descriptor-parts.js'
+import { listDecoders } from './gen/list-decoders.js'
 
 const typesIn = ({ fields = {}, nested = {} }: DescriptorNode): string[] => [
   ...Object.values(fields).map(({ type }) => type.replace(/\..*/, '')),
@@ -36,7 +37,7 @@ function codecOf(packageName: string, typeName: string): MessageCodec {
   const type = once(() => loadType(packageName, typeName))
   return {
     encode: (value) => type().encode(type().fromObject(value)).finish() as Buffer,
-    decode: (bytes) => type().toObject(type().decode(bytes), messageForm),
+    decode: listDecoders[typeName] ?? ((bytes) => type().toObject(type().decode(bytes), messageForm)),
   }
 }
 
