@@ -4,6 +4,7 @@ import { againstBench } from './against.js'
 import { ageBench } from './age.js'
 import { agentBench } from './agent.js'
 import { allBench } from './all/bench.js'
+import { choresBench } from './chores/bench.js'
 import { commandsBench } from './commands.js'
 import { compileBench } from './compile.js'
 import { consoleBench } from './console.js'
@@ -41,6 +42,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   access: accessBench,
   age: ageBench,
   agent: agentBench,
+  chores: choresBench,
   polls: pollsBench,
   crowd: crowdBench,
   commands: commandsBench,
@@ -82,6 +84,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   push       fan-out of a config to real sockets, cold and warm, beside etcd and a floor; --busy: on a busy machine; --idle: sessions at rest
   access     the permission check of one request
   agent      an agent at rest, a process that crashes, and 30 that restart under requests
+  chores     artefacts, TLS, imports, rendered files and logs, small and large, each beside a floor
   polls      thousands of HTTP long polls, answered by one change
   crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
   age        what a publish, the timeline and the status cost after thousands of publishes
