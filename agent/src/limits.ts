@@ -161,6 +161,8 @@ export const limits = {
   freeFilesMin: 1_000,
   /** An installer checks the free space again after writing this many bytes. */
   diskCheckBytes: 4 * MiB,
+  /** How much of an archive is unpacked in one piece. */
+  unpackBytes: 256 * 1024,
   /** The longest path in an artefact, and the longest target of a link. */
   linkCharsMax: 4_095,
   /** The timeout of one attempt to copy, download and unpack. */

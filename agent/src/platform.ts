@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
 import { fsync } from 'node:fs'
-import { type FileHandle, open } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { AgentError } from './errors.js'
 import { limits } from './limits.js'
@@ -12,7 +12,7 @@ export function requireLinux(platform: NodeJS.Platform = process.platform): void
 }
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
-export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)
+export const syncFile = ({ fd }: { readonly fd: number }): Promise<void> => promisify(fsync)(fd)
 
 /** Makes the entries of a folder survive a power failure. */
 export async function syncFolder(folder: string): Promise<void> {

@@ -90,6 +90,27 @@ test('an archive that begins with 30 MB of zeros is unpacked', async () => {
   expect(fs.statSync(join(await fetch('a.tgz'), 'zeros')).size).toBe(30_000_000)
 })
 
+test.each(['-0', '-6'])('zip %s gives empty, small and large files whole', async (level) => {
+  sh(`cd app; touch empty; seq 1000 > small; seq 300000 > large; zip -qr ${level} ../a.zip .`)
+  expect(sh(`diff -r -x a.zip app ${await fetch('a.zip')} && echo same`)).toBe('same\n')
+})
+
+test.each([
+  [1_000, 5],
+  [1_000, 2_000],
+  [1_000_000, 5],
+  [1_000_000, 500_000],
+])('a zip entry of %d bytes that states %d is refused', async (bytes, stated) => {
+  fs.writeFileSync(at('srv/a'), 'x'.repeat(bytes))
+  sh('zip -qX a.zip a')
+  const archive = fs.readFileSync(at('srv/a.zip'))
+  // The directory's record has the unpacked size at this offset.
+  archive.writeUInt32LE(stated, archive.indexOf('PK\x01\x02') + 24)
+  fs.writeFileSync(at('srv/a.zip'), archive)
+  await expect(fetch('a.zip')).rejects.toThrow(/damaged/)
+  expect(kept()).toEqual([])
+})
+
 test('a file that a program may open itself stays', async () => {
   sh('zip -qr a.zip app; gzip -c app/Run > data.gz')
   expect(fs.readdirSync(await fetch('a.zip', { staysFile: true }))).toEqual(['a.zip'])

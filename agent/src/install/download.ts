@@ -1,8 +1,7 @@
 /** One attempt to download an artefact. It avoids `fetch`, which decodes the body and supports no proxy. */
 
 import { createReadStream, openSync } from 'node:fs'
-import { request as httpRequest, type IncomingMessage } from 'node:http'
-import { request as httpsRequest } from 'node:https'
+import type { IncomingMessage } from 'node:http'
 import { join } from 'node:path'
 import { unescape as percentDecoded } from 'node:querystring'
 import type { Transform } from 'node:stream'
@@ -11,11 +10,9 @@ import { createBrotliDecompress, createUnzip } from 'node:zlib'
 import { fileNameOf } from '../artefacts/wanted.js'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { Copied } from './job.js'
-import { type Job, TransientError } from './job.js'
+import { type Copied, type Job, TransientError } from './job.js'
 import { proxyFor } from './proxies.js'
 import type { Tree } from './tree.js'
-import { TunnelAgent } from './tunnel-agent.js'
 
 const redirects: readonly number[] = [301, 302, 303, 307, 308]
 const isTransient = (status: number): boolean => status === 408 || status === 429 || (status >= 500 && status !== 501)
@@ -134,14 +131,17 @@ function refusal(reason: string, { statusCode = 0, headers }: Pick<IncomingMessa
   return isTransient(statusCode) ? new TransientError(reason, afterMs || 0) : new Error(reason)
 }
 
-function get(url: URL, authorization: string | undefined, signal: AbortSignal): Promise<IncomingMessage> {
+async function get(url: URL, authorization: string | undefined, signal: AbortSignal): Promise<IncomingMessage> {
   const proxy = proxyFor(url, process.env)
   const bare = Object.assign(new URL(url), { username: '', password: '' })
   const headers = { accept: '*/*', 'accept-encoding': 'identity', 'user-agent': 'keeper-agent' }
+  // An `import` of node:http, also that of the proxy's library, loads all of `fetch`. That takes 0.1 s.
+  const client = process.getBuiltinModule(url.protocol === 'https:' ? 'node:https' : 'node:http')
+  const agent = proxy ? new (await import('./tunnel-agent.js')).TunnelAgent(proxy, { signal }) : false
   return new Promise((resolve, reject) => {
-    const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(bare, {
+    const request = client.request(bare, {
       headers: { ...headers, ...(authorization && { authorization }) },
-      agent: proxy ? new TunnelAgent(proxy, { signal }) : false,
+      agent,
       // With the proxy agent, Node would check the certificate of an IP address against `localhost`.
       checkServerIdentity: (_host, certificate) =>
         checkServerIdentity(url.hostname.replace(/^\[|\]$/g, ''), certificate),

@@ -12,7 +12,6 @@ import {
   unlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { limits } from '../limits.js'
 import { syncFile } from '../platform.js'
@@ -163,8 +162,9 @@ export class Tree {
       if (typeof entry !== 'string') symlinkSync(entry.target, join(this.root, path))
     const syncing = async (): Promise<void> => {
       for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
-        const handle = await open(join(this.root, path))
-        await syncFile(handle).finally(() => handle.close())
+        // Only the fsync leaves this thread, because a trip to the pool costs more than an open or a close.
+        const fd = openSync(join(this.root, path), 'r')
+        await syncFile({ fd }).finally(() => closeSync(fd))
       }
     }
     // Four workers take their paths from the same list.

@@ -3,17 +3,19 @@
 import { isUtf8 } from 'node:buffer'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, createReadStream, openSync } from 'node:fs'
+import { closeSync, createReadStream, openSync, statSync } from 'node:fs'
+import { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { crc32, createGunzip } from 'node:zlib'
 import { type EntryData, type ParseEvent, Parser } from 'tar'
-import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
+import { type Entry, fromRandomAccessReaderPromise, getFileNameLowLevel } from 'yauzl'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { User } from '../permissions/allow-list.js'
 import { idsOf } from '../permissions/as-user.js'
 import { type Format, isTarHeader, TAR_BLOCK_BYTES } from './formats.js'
 import { type FileWriter, specialFile, type Tree } from './tree.js'
+import { ZipReader } from './zip-reader.js'
 
 export interface Archive {
   readonly file: string
@@ -21,8 +23,6 @@ export interface Archive {
   /** Programs that decompress run as this user. */
   readonly user: User
 }
-
-const CHUNK_BYTES = 256 * 1024
 
 /** Unpacks into `tree`. Resolves false for a compressed file without a tar archive. Its errors are for people. */
 export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
@@ -45,8 +45,8 @@ const damaged = (cause: unknown): Error =>
 
 async function* decompressed({ file, format, user }: Archive): AsyncGenerator<Buffer> {
   if (format === 'tar' || format === 'gzip') {
-    const bytes = createReadStream(file, { highWaterMark: CHUNK_BYTES })
-    const plain = format === 'tar' ? bytes : bytes.pipe(createGunzip({ chunkSize: CHUNK_BYTES }))
+    const bytes = createReadStream(file, { highWaterMark: limits.unpackBytes })
+    const plain = format === 'tar' ? bytes : bytes.pipe(createGunzip({ chunkSize: limits.unpackBytes }))
     bytes.on('error', (error) => plain.destroy(error))
     try {
       return yield* plain
@@ -142,27 +142,21 @@ const [TYPE_BITS, TYPE_FILE, TYPE_FOLDER, TYPE_LINK] = [0o170000, 0o100000, 0o04
 /** The zip codes of the systems that put a Unix mode into an entry: Unix and macOS. */
 const unixMakers: readonly number[] = [3, 19]
 
+type ReadEntry = () => ReturnType<ZipReader['chunksOf']>
+
 async function unzip(file: string, tree: Tree): Promise<void> {
-  const zip = await openPromise(file, { decodeStrings: false, autoClose: false }).catch((cause: unknown) => {
-    throw damaged(cause)
-  })
-  try {
-    tree.budget.expect(0, zip.entryCount)
-    const entries: Entry[] = []
-    try {
-      for await (const entry of zip.eachEntry()) entries.push(entry)
-    } catch (cause) {
-      throw damaged(cause)
-    }
-    const bytes = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0)
-    tree.budget.expect(bytes, entries.length)
-    for (const entry of entries) await addZipEntry(zip, entry, tree)
-  } finally {
-    zip.close()
-  }
+  const refuse = (cause: unknown): Promise<never> => Promise.reject(damaged(cause))
+  using reader = new ZipReader(file)
+  const options = { decodeStrings: false, autoClose: false }
+  const zip = await fromRandomAccessReaderPromise(reader, statSync(file).size, options).catch(refuse)
+  tree.budget.expect(0, zip.entryCount)
+  const entries: Entry[] = await Readable.from(zip.eachEntry()).toArray().catch(refuse)
+  const bytes = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0)
+  tree.budget.expect(bytes, entries.length)
+  for (const entry of entries) await addZipEntry(entry, () => reader.chunksOf(zip, entry), tree)
 }
 
-async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void> {
+async function addZipEntry(entry: Entry, read: ReadEntry, tree: Tree): Promise<void> {
   // Info-ZIP and macOS write UTF-8 names without setting the flag.
   const flags = isUtf8(entry.fileNameRaw) ? UTF8_FLAG : 0
   const path = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false)
@@ -175,17 +169,19 @@ async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void
     throw new Error(`${path} is compressed by zip's method ${entry.compressionMethod}: pack it with deflate`)
   if (type === TYPE_LINK)
     // An oversized target is not read. `link` refuses the '' that replaces it.
-    return tree.link(path, entry.uncompressedSize > limits.linkCharsMax ? '' : await text(contentOf(zip, entry, path)))
+    return tree.link(path, entry.uncompressedSize > limits.linkCharsMax ? '' : await text(contentOf(entry, read, path)))
   // Type 0 means that the entry states no type, and it counts as a file.
   if (type !== TYPE_FILE && type !== 0) throw specialFile(path)
-  await tree.save(path, { mode, mtime: entry.getLastModDate() }, contentOf(zip, entry, path))
+  const file = tree.file(path, { mode, mtime: entry.getLastModDate() })
+  for await (const chunk of contentOf(entry, read, path)) file.write(chunk)
+  file.end()
 }
 
 /** Streams a zip entry and verifies its checksum, because the library checks only the size. */
-async function* contentOf(zip: ZipFile, entry: Entry, path: string): AsyncGenerator<Buffer> {
+async function* contentOf(entry: Entry, read: ReadEntry, path: string): AsyncGenerator<Buffer> {
   let sum = 0
   try {
-    for await (const chunk of await zip.openReadStreamPromise(entry)) {
+    for await (const chunk of await read()) {
       sum = crc32(chunk, sum)
       yield chunk
     }
