@@ -29,7 +29,11 @@ export class Answers {
         ({ ended: _ended, credential: _credential, ...report }): LocalProcess => ({ ...report, ...usage[report.path] }),
       )
     }
-    if (request.kind === 'logs') return request.exits ? this.#readExits(request.path) : this.#readLog(request)
+    if (request.kind === 'logs') {
+      if (request.exits) return this.#readExits(request.path)
+      const { text, ...page } = await this.#readLog(request)
+      return { ...page, base64: text.toString('base64') } satisfies LogPage
+    }
     const supervisor = this.#supervisors.named(request.path)
     maskLog(this.#host, supervisor)
     await supervisor.setStoppedHere(request.kind === 'stop')
@@ -47,17 +51,14 @@ export class Answers {
     if (kind === 'clock') return { wallMs: this.#host.machine.wallMs() }
     if (kind === 'usage') return { usage: await this.#supervisors.usage() }
     if (kind === 'exits') return { exits: this.#host.exits.read(path) }
-    if (kind === 'logs') {
-      const { base64, ...page } = await this.#readLog({ kind, path, lines, cursor })
-      return { logs: { ...page, text: Buffer.from(base64, 'base64') } }
-    }
+    if (kind === 'logs') return { logs: await this.#readLog({ kind, path, lines, cursor }) }
     if (kind === 'delete-data') await this.#deleteData(path)
     if (kind === 'start') await this.#supervisors.named(path).setStoppedHere(false)
     await this.#host.report()
     return {}
   }
 
-  #readLog(question: LogQuestion): Promise<LogPage> {
+  #readLog(question: LogQuestion): Promise<Plain.AgentLogPage> {
     const supervisor = this.#supervisors.named(question.path)
     maskLog(this.#host, supervisor)
     return supervisor.log.read(question)

@@ -4,12 +4,15 @@
  */
 
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
+import type { Plain } from '@keeper/proto/wire'
 import { codeOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { LogPage, LogQuestion } from '../protocol.js'
+import type { LogQuestion } from '../protocol.js'
 import { type Mask, withoutFillers } from '../secrets/mask.js'
 
 const NEWLINE = 10
+
+export type PageQuestion = Pick<LogQuestion, 'lines' | 'cursor'>
 
 export interface LogFile {
   readonly file: string
@@ -23,7 +26,7 @@ export const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toStri
 /** A rotation renamed a file during the read, which must then start again. */
 class Renamed extends Error {}
 
-export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
+export function readLog(file: string, question: PageQuestion): Plain.AgentLogPage {
   for (let attempt = 1; ; attempt++) {
     try {
       const parts = partsOf(file)
@@ -32,7 +35,7 @@ export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cur
       return pageOf(parts, question)
     } catch (error) {
       if (!(error instanceof Renamed) && codeOf(error) !== 'ENOENT') throw error
-      if (attempt === limits.logReadAttempts) return { base64: '', cursor: question.cursor, more: true }
+      if (attempt === limits.logReadAttempts) return { text: Buffer.alloc(0), cursor: question.cursor, more: true }
     }
   }
 }
@@ -51,19 +54,15 @@ export function partsOf(log: string): LogFile[] {
 }
 
 /** Reads one page. A cursor is `file id:offset`. `age` is an index into `parts`: 0 is the newest file. */
-function pageOf(parts: readonly LogFile[], { lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
+function pageOf(parts: readonly LogFile[], { lines, cursor }: PageQuestion): Plain.AgentLogPage {
   let [age, offset] = cursor === '' ? lastLines(parts, lines) : positionOf(parts, cursor)
   while (age > 0 && offset >= (parts[age]?.size ?? 0)) [age, offset] = [age - 1, 0]
   const part = parts[age]
   // There is no file yet. No file has the id `-`, so the next read starts with the oldest one.
-  if (!part) return { base64: '', cursor: '-:0', more: false }
+  if (!part) return { text: Buffer.alloc(0), cursor: '-:0', more: false }
   const { bytes, from } = readPart(part, offset, Math.min(part.size, offset + limits.logPageBytes))
   const next = from + bytes.length
-  return {
-    base64: withoutFillers(bytes).toString('base64'),
-    cursor: `${part.id}:${next}`,
-    more: age > 0 || next < part.size,
-  }
+  return { text: withoutFillers(bytes), cursor: `${part.id}:${next}`, more: age > 0 || next < part.size }
 }
 
 /** Resolves a cursor. If its file is gone, reading continues with the oldest file. */

@@ -25,7 +25,7 @@ test('a secret is overwritten in place, also across two writes and across a rota
   expect(scrubber.step(mask)).toBe(false)
   const gap = `***${'\x7f'.repeat(10)}`
   expect(readFileSync(`${file}.1`, 'utf8') + readFileSync(file, 'utf8')).toBe(`** pwd ${gap} b\n${gap} c\n`)
-  expect(atob(readLog(file, { lines: 9, cursor: '' }).base64)).toBe('** pwd *** b\n***')
+  expect(String(readLog(file, { lines: 9, cursor: '' }).text)).toBe('** pwd *** b\n***')
 })
 
 test('a long log is searched in steps, and anew for a new secret', () => {

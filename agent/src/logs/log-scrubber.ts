@@ -54,29 +54,24 @@ function scrub(mask: Mask, part: LogFile, older: LogFile | undefined, from: numb
     // One byte after the range is read too, to check whether a short secret ends a word.
     { part, from: Math.max(0, start), to: Math.min(part.size, to + 1) },
   ]
-  const pieces: { descriptor: number; from: number; bytes: Buffer }[] = []
-  try {
-    for (const range of ranges) {
-      const descriptor = openSync(range.part.file, 'r+')
-      const bytes = Buffer.alloc(range.to - range.from)
-      pieces.push({ descriptor, from: range.from, bytes })
-      if (idOf(fstatSync(descriptor, { bigint: true })) !== range.part.id) throw new Error('it was renamed')
-      readSync(descriptor, bytes, 0, bytes.length, range.from)
-    }
-    const all = Buffer.concat(pieces.map(({ bytes }) => bytes))
-    const end = all.length - (Math.min(part.size, to + 1) - to)
-    // Only secrets that end inside the range are masked. The next step finds those that end later.
-    const spans = mask.find(all).filter(([, last]) => last > end - (to - from) && last <= end)
-    // Each secret becomes `***`, padded with fillers. A secret right after a filler gets no `***` of its own.
-    for (const [first, last] of spans) all.fill(FILLER, first, last)
-    for (const [first, last] of spans) if (all[first - 1] !== FILLER) all.write(MASK.slice(0, last - first), first)
-    let at = 0
-    for (const { descriptor, from: offset, bytes } of pieces) {
-      const scrubbed = all.subarray(at, at + bytes.length)
-      if (!scrubbed.equals(bytes)) writeSync(descriptor, scrubbed, 0, scrubbed.length, offset)
-      at += bytes.length
-    }
-  } finally {
-    for (const { descriptor } of pieces) closeSync(descriptor)
-  }
+  const all = Buffer.alloc(ranges.reduce((sum, range) => sum + range.to - range.from, 0))
+  using opened = new DisposableStack()
+  let filled = 0
+  const pieces = ranges.map((range) => {
+    const descriptor = opened.adopt(openSync(range.part.file, 'r+'), closeSync)
+    if (idOf(fstatSync(descriptor, { bigint: true })) !== range.part.id) throw new Error('it was renamed')
+    const bytes = all.subarray(filled, filled + range.to - range.from)
+    readSync(descriptor, bytes, { position: range.from })
+    filled += bytes.length
+    return { descriptor, bytes, position: range.from, at: filled - bytes.length }
+  })
+  const end = all.length - (Math.min(part.size, to + 1) - to)
+  // Only secrets that end inside the range are masked. The next step finds those that end later.
+  const spans = mask.find(all).filter(([, last]) => last > end - (to - from) && last <= end)
+  // Each secret becomes `***`, padded with fillers. A secret right after a filler gets no `***` of its own.
+  for (const [first, last] of spans) all.fill(FILLER, first, last)
+  for (const [first, last] of spans) if (all[first - 1] !== FILLER) all.write(MASK.slice(0, last - first), first)
+  for (const { descriptor, bytes, position, at } of pieces)
+    if (spans.some(([first, last]) => first < at + bytes.length && last > at))
+      writeSync(descriptor, bytes, 0, bytes.length, position)
 }

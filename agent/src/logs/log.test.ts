@@ -17,7 +17,7 @@ async function read(lines, from = '') {
   let [text, page] = ['', { cursor: from, more: true }]
   while (page.more) {
     page = await log.read({ lines, cursor: page.cursor })
-    text += Buffer.from(page.base64, 'base64')
+    text += page.text
   }
   return { text, cursor: page.cursor }
 }

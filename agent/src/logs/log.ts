@@ -5,14 +5,15 @@ import * as fs from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import type { Plain } from '@keeper/proto/wire'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { LogPage, LogQuestion, Program } from '../protocol.js'
+import type { Program } from '../protocol.js'
 import type { Mask } from '../secrets/mask.js'
 import type { Started } from '../state/saved-state.js'
 import { isAlive, type ProcessId } from '../system/proc.js'
 import { killScript, startScript, toolOf } from '../system/shell.js'
-import { readLog, readTail } from './log-reader.js'
+import { type PageQuestion, readLog, readTail } from './log-reader.js'
 import { LogScrubber } from './log-scrubber.js'
 
 /**
@@ -160,7 +161,7 @@ export class Log {
     return this.#scrubber.step(mask)
   }
 
-  async read(question: Pick<LogQuestion, 'lines' | 'cursor'>): Promise<LogPage> {
+  async read(question: PageQuestion): Promise<Plain.AgentLogPage> {
     return readLog(this.#file, question)
   }
 

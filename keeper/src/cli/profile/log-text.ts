@@ -11,7 +11,7 @@ export const logText = (text: string): string =>
   text
     .replaceAll('\r\n', '\n')
     .replace(colours, '')
-    .replace(/(?!\u200c|\u200d)[^\n\t -~]/gu, visible)
+    .replace(/[^\n\t -~\u200c-\u200d]+/g, visible)
 
 /**
  * `logText` for a stream of pages that may split a character, a colour code or a line end. Call it without a page to
