@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { Command, Option } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
@@ -274,6 +275,9 @@ async function writeItems(source: ImportSource, writer: ConfigWriter, options: I
     if (options.signal.aborted) throw new KeeperError('E_STOPPED', `stopped; ${options.out} holds a part`)
     if (isSkipped(found)) await writer.skip(found)
     else await writer.add(found)
-    if ((writer.counts.items + writer.counts.skipped) % progressEvery === 0) options.progress(writer.counts)
+    if ((writer.counts.items + writer.counts.skipped) % progressEvery !== 0) continue
+    options.progress(writer.counts)
+    // An export in memory never waits, so a signal could not arrive otherwise.
+    await setImmediate()
   }
 }

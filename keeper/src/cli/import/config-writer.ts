@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createWriteStream, type WriteStream } from 'node:fs'
+import { createWriteStream, type WriteStream, writeFileSync } from 'node:fs'
 import { readdir, rmdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
@@ -193,8 +193,9 @@ export class ConfigWriter {
     if (this.#bytes + bytes.length > treeBytesMax) return full(`${treeBytesMax} bytes`)
     const bad = badPath(path)
     if (bad !== undefined) return bad
-    await makeFolder(dirname(join(this.#out, path)))
-    await writeFile(join(this.#out, path), bytes, { flag: 'wx', mode: PRIVATE })
+    if (fresh.length > 0) await makeFolder(dirname(join(this.#out, path)))
+    // It blocks, because three trips to the thread pool cost more than a small file.
+    writeFileSync(join(this.#out, path), bytes, { flag: 'wx', mode: PRIVATE })
     for (const prefix of prefixes) this.#spellings.set(foldedName(prefix), prefix)
     for (const folder of fresh) this.#folders.add(folder)
     this.#configs.add(name)
