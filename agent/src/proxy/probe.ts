@@ -27,9 +27,17 @@ export interface ProbeTarget extends Listener {
   readonly listedAt?: string | undefined
 }
 
+/** As `AbortSignal.timeout`, but disposable. That one would wake the agent later, and build an error for nobody. */
+export function deadlineIn(ms: number): Disposable & { readonly signal: AbortSignal } {
+  const controller = new AbortController()
+  const timer = setTimeout(() => controller.abort(), ms).unref()
+  return { signal: controller.signal, [Symbol.dispose]: () => clearTimeout(timer) }
+}
+
 /** Resolves within `limits.probeMs` with the reason why the program is not up, or undefined. It reads no body. */
 export async function probe({ name, path, listedAt, ...listener }: ProbeTarget): Promise<string | undefined> {
-  const signal = AbortSignal.timeout(limits.probeMs)
+  using deadline = deadlineIn(limits.probeMs)
+  const { signal } = deadline
   let socket: Socket | undefined
   try {
     socket = await connectTo(listener, signal)

@@ -31,7 +31,8 @@ test('a page keeps each wanted line whole, wherever its chunks end', async ({ on
   const server = createServer((_, response) => response.end(lines.join('\n'))).listen(0, '127.0.0.1')
   onTestFinished(() => server.close())
   await once(server, 'listening')
-  const kept = (await scrape({ name: 'http', host: '127.0.0.1', port: server.address().port }, ['wanted'])).split('\n')
+  const names = ['wanted_total', 'wanted', 'wanted']
+  const kept = (await scrape({ name: 'http', host: '127.0.0.1', port: server.address().port }, names)).split('\n')
   expect(new Set(kept).isSubsetOf(new Set(lines))).toBe(true)
   expect(kept.filter((line) => line.startsWith('wanted'))).toHaveLength(10)
 })

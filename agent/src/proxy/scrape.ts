@@ -3,9 +3,10 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import type { Socket } from 'node:net'
+import { finished } from 'node:stream/promises'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import { connectTo, type ProbeTarget } from './probe.js'
+import { connectTo, deadlineIn, type ProbeTarget } from './probe.js'
 
 /** Where Prometheus looks by default. */
 const METRICS_PATH = '/metrics'
@@ -16,7 +17,10 @@ class WrongPage extends Error {}
 /** Resolves with whole lines, among them all that have one of `names`. Rejects with a reason for people, which quotes nothing of the answer. */
 export async function scrape(target: ProbeTarget, names: readonly string[]): Promise<string> {
   const { host, port, path = METRICS_PATH } = target
-  const signal = AbortSignal.timeout(limits.scrapeMs)
+  using deadline = deadlineIn(limits.scrapeMs)
+  const { signal } = deadline
+  // A search for `requests` finds `requests_total` too.
+  const stems = names.filter((name) => !names.some((other) => other !== name && name.includes(other)))
   let socket: Socket | undefined
   try {
     // A connection that stayed open would hold up the program's stop, and always reach the same worker.
@@ -27,11 +31,12 @@ export async function scrape(target: ProbeTarget, names: readonly string[]): Pro
       throw new WrongPage(`answers ${response.statusCode}: name the right page in deploy.metrics, or by --metrics`)
     const kept: Buffer[] = []
     let size = 0
-    for await (const chunk of response) {
+    response.on('data', (chunk: Buffer) => {
       size += chunk.length
-      if (size > limits.scrapeBytesMax) throw new WrongPage(`has more than ${limits.scrapeBytesMax / 2 ** 20} MiB`)
-      kept.push(...withoutOtherLines(chunk, names))
-    }
+      if (size <= limits.scrapeBytesMax) kept.push(...withoutOtherLines(chunk, stems))
+      else response.destroy(new WrongPage(`has more than ${limits.scrapeBytesMax / 2 ** 20} MiB`))
+    })
+    await finished(response)
     // A body without a length ends with its connection, also with one that the timeout has closed.
     signal.throwIfAborted()
     return Buffer.concat(kept).toString()

@@ -40,8 +40,8 @@ export class Selection {
   /** Timeouts of its regular expressions in a row, and when it may try again. One may be caused by a busy host. */
   #timeouts = 0
   #restsUntilMs = 0
-  /** For each regular expression, the values of its label at the last reading, and those that it matched. */
-  readonly #tested = new Map<LabelMatcher__Output, Record<'values' | 'found', readonly string[]>>()
+  /** For each matcher, the values of its label at the last reading, and the possible values that it matches. */
+  readonly #tested = new Map<LabelMatcher__Output, { seen: readonly string[]; matching: ReadonlySet<string> }>()
 
   constructor(selector: MetricSelector__Output) {
     this.#selector = selector
@@ -68,40 +68,46 @@ export class Selection {
   #select(use: Use, metrics: MetricsByName, nowMs: number): Metric {
     const { metric, matchers } = this.#selector
     const { type, series: all } = metrics(metric)
-    let selected = all.map(() => true)
-    for (const matcher of all[0] ? matchers : []) {
+    if (!all[0] || matchers.length === 0) return { type, series: all }
+    const isDropped = new Uint8Array(all.length)
+    for (const matcher of matchers) {
       const { label, isNegated } = matcher
       const pattern = labelPattern(label)
       const values = all.map(({ labels }) => pattern.exec(labels)?.[2])
       // A misspelled label or value would otherwise count no failure, for ever.
-      if (all[0] && values.every((one) => one === undefined))
+      if (values.every((one) => one === undefined))
         throw new Error(`${metric} has no label ${label}, only: ${labelNamesOf(all[0]).join(', ') || 'none'}`)
-      const seen = [...new Set(values)].map((one) => one ?? '')
-      const possible = [...seen, ...statusesOf(label, seen)]
-      const matching = new Set(this.#matching(matcher, possible, nowMs))
-      const countsStatuses = use === 'counted' && possible.length > seen.length
-      if (countsStatuses && !possible.some((one) => one.startsWith('5') && matching.has(one) !== isNegated))
-        throw new Error(`${textOf(matcher)} selects no server error of ${metric}: those are ${label}=~"5.."`)
-      if (matching.size === 0 && !isNegated)
-        throw new Error(`no series of ${metric} has ${textOf(matcher)}: ${UNMATCHED}`)
-      selected = values.map((one = '', at) => selected[at] === true && matching.has(one) !== isNegated)
+      const seen = Array.from(new Set(values), (one) => one ?? '')
+      const tested = this.#tested.get(matcher)
+      const matching =
+        tested && isDeepStrictEqual(tested.seen, seen) ? tested.matching : this.#test(use, matcher, seen, nowMs)
+      for (let at = 0; at < all.length; at++) if (matching.has(values[at] ?? '') === isNegated) isDropped[at] = 1
     }
     this.#timeouts = 0
-    return { type, series: all.filter((_, at) => selected[at]) }
+    return { type, series: all.filter((_, at) => !isDropped[at]) }
   }
 
-  #matching(matcher: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {
-    const { value, isRegex } = matcher
+  /** The possible values that a matcher matches. Throws if the matcher is probably misspelled. */
+  #test(use: Use, matcher: LabelMatcher__Output, seen: readonly string[], nowMs: number): ReadonlySet<string> {
+    const { metric } = this.#selector
+    const { label, isNegated } = matcher
+    const possible = [...seen, ...statusesOf(label, seen)]
+    const matching = new Set(this.#matching(matcher, possible, nowMs))
+    const countsStatuses = use === 'counted' && possible.length > seen.length
+    if (countsStatuses && !possible.some((one) => one.startsWith('5') && matching.has(one) !== isNegated))
+      throw new Error(`${textOf(matcher)} selects no server error of ${metric}: those are ${label}=~"5.."`)
+    if (matching.size === 0 && !isNegated)
+      throw new Error(`no series of ${metric} has ${textOf(matcher)}: ${UNMATCHED}`)
+    this.#tested.set(matcher, { seen, matching })
+    return matching
+  }
+
+  #matching({ value, isRegex }: LabelMatcher__Output, values: readonly string[], nowMs: number): readonly string[] {
     if (!isRegex) return values.filter((one) => unescaped(one) === value)
-    const tested = this.#tested.get(matcher)
-    if (tested && isDeepStrictEqual(tested.values, values)) return tested.found
     const regex = new RegExp(`^(?:${value})$`, 'su')
     const found =
       nowMs < this.#restsUntilMs ? undefined : inTime(() => values.filter((one) => regex.test(unescaped(one))))
-    if (found) {
-      this.#tested.set(matcher, { values, found })
-      return found
-    }
+    if (found) return found
     if (nowMs >= this.#restsUntilMs && ++this.#timeouts >= limits.metricSlowReadingsMax)
       this.#restsUntilMs = nowMs + limits.metricRestMs
     throw new Error(`the regular expression ${value} takes more than ${limits.labelRegexMs} ms: simplify it`)
