@@ -1,5 +1,6 @@
 import { closeSync, createReadStream, openSync, readSync } from 'node:fs'
 import type { Readable } from 'node:stream'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { inflateRawSync } from 'node:zlib'
 import { type Entry, RandomAccessReader, type ZipFile } from 'yauzl'
 import { limits } from '../limits.js'
@@ -33,6 +34,8 @@ export class ZipReader extends RandomAccessReader {
   async chunksOf(zip: ZipFile, entry: Entry): Promise<Readable | Buffer[]> {
     const { compressedSize, uncompressedSize } = entry
     if (Math.max(compressedSize, uncompressedSize) > limits.unpackBytes) return zip.openReadStreamPromise(entry)
+    // Yields to the event loop, so that the installer notices when its agent exits.
+    await nextTurn()
     const { fileDataStart } = await zip.readLocalFileHeaderPromise(entry, { minimal: true })
     const stored = Buffer.alloc(compressedSize)
     readSync(this.#descriptor, stored, { position: fileDataStart })
