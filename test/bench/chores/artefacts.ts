@@ -7,7 +7,7 @@ import { ArtefactServer, sumOf } from '../../harness/artefact-server.js'
 import { TestAuthority } from '../../harness/certificates.js'
 import { until } from '../../harness/keeper-process.js'
 import { writeTree } from '../../harness/tree.js'
-import { type Chore, cpuMsOf, type Figure, publish, timedShell } from './timing.js'
+import { type Chore, cpuMsOf, type Figure, publish, settledAgent, timedShell } from './timing.js'
 
 const fileCounts = { small: 500, large: 5_000 } as const
 const FILE_BYTES = 10_000
@@ -31,8 +31,7 @@ export const artefacts: Chore = async (site, size) => {
   const server = await ArtefactServer.listen(authority)
   const figures: Figure[] = []
   try {
-    await site.startAgent('h1', [], { NODE_EXTRA_CA_CERTS: authority.ca, https_proxy: '', HTTPS_PROXY: '' })
-    const agent = [site.agents.get('h1')?.pid ?? 0]
+    const agent = [await settledAgent(site, { NODE_EXTRA_CA_CERTS: authority.ca, https_proxy: '', HTTPS_PROXY: '' })]
     for (const { name, file, pack, unpack } of formats) {
       await timedShell(site, `cd build; ${pack}; sync -f .`)
       const archive = await readFile(join(site.folder, file))

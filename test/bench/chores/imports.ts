@@ -3,7 +3,7 @@
 import { writeTree } from '../../harness/tree.js'
 import { type Chore, type Figure, servicesYaml, timedKeeper, timedShell } from './timing.js'
 
-const configCounts = { small: 300, large: 3_000 } as const
+const configCounts = { small: 100, large: 1_000 } as const
 const KEYS_IN_CONFIG = 10
 
 export const imports: Chore = async (site, size) => {

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { until } from '../../harness/keeper-process.js'
-import { type Chore, cpuMsOf, publish, timedKeeper, timedShell } from './timing.js'
+import { type Chore, cpuMsOf, publish, settledAgent, timedKeeper, timedShell } from './timing.js'
 
 const megabytes = { small: 4, large: 40 } as const
 const LINE_BYTES = 100
@@ -26,8 +26,7 @@ export const logs: Chore = async (site, size) => {
   const lines = bytes / LINE_BYTES
   const log = join(site.folder, 'h1/processes/shop,loud,loud-0/log')
   await site.client.call('secrets', 'Put', { name: 'token', value: Buffer.from('the-token-of-the-shop') })
-  await site.startAgent('h1')
-  const agent = site.agents.get('h1')?.pid ?? 0
+  const agent = await settledAgent(site)
   const beganCpuMs = cpuMsOf([agent])
   const command = ['sh', '-c', `${printer(lines)}; exec sleep 600`]
   await publish(site, { loud: { deploy: { command, env: { TOKEN: '${secret:token}' } } } })
@@ -35,7 +34,7 @@ export const logs: Chore = async (site, size) => {
   await until('the masked log', () => endsMasked(log, bytes), undefined, POLL_MS)
   const written = {
     wallMs: performance.now() - beganMs,
-    cpuMs: cpuMsOf([agent, ...site.scripts('log'), ...site.pids()]) - beganCpuMs,
+    cpuMs: cpuMsOf([agent, ...site.scripts('log', 'loud-0'), ...site.pids('loud-0')]) - beganCpuMs,
   }
   const floor = await timedShell(site, `${printer(lines)} | cat > plain.log`)
   const servers = [agent, site.cluster.process('n1').pid]

@@ -54,6 +54,14 @@ export async function publish(site: Deployment, roles: Readonly<Record<string, o
   if (code !== 0) throw new Error(`keeper apply ended with ${code}: ${stdout}${stderr}`)
 }
 
+/** Starts an agent, and resolves with its pid once the scheduler places processes on it without delay. */
+export async function settledAgent(site: Deployment, env: Record<string, string> = {}): Promise<number> {
+  await site.startAgent('h1', [], env)
+  await publish(site, { idle: { deploy: { command: ['sleep', 600] } } })
+  await site.until('shop/idle')
+  return site.agents.get('h1')?.pid ?? 0
+}
+
 /** A YAML config with five values for each service. */
 export const servicesYaml = (services: number): string =>
   Array.from(
