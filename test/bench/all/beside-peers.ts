@@ -3,35 +3,46 @@
 import type { Client } from '../crowd/messages.js'
 import { type Figure, keeperOnly, type Row, rowsOf, seconds, type Table, withEtcd, withRelease } from './rows.js'
 
-/** Keeper's confirmed change, and the peers' bare watch with the members, changes and value of `plan`. */
-function reachOf(sessions: number, headline: string): Row[] {
+/** One value at so many Go processes. */
+function confirmedBy(sessions: number, headline: string): Row[] {
   const count = sessions.toLocaleString('en')
-  return [
-    ...rowsOf(`plan --sessions ${sessions}`, 'own', [
-      `\`apply\` until ${count} processes have confirmed`,
-      'confirmedMs',
-      'ms',
-      { ...keeperOnly, headline },
-    ]),
-    ...rowsOf(`push --reach 3 --sessions ${sessions} --only etcd,zookeeper --updates 5 --bytes 500 --rounds 3`, 'own', [
-      `a write until ${count} bare watches have the value`,
-      'reports $ lastMs',
-      'ms',
-      { only: ['etcd', 'zookeeper'], headline, caveat: 'bare watch, confirms nothing' },
-    ]),
-  ]
+  return rowsOf(
+    `fleet --sessions ${sessions} ${withRelease}`,
+    'own',
+    [`one value until ${count} processes have confirmed`, '$ medians confirmedMs', 'ms', { headline }],
+    [`until the last of ${count} callbacks; for etcd a bare watch`, '$ medians lastCallbackMs', 'ms'],
+    [`CPU of the servers until ${count} have confirmed`, '$ medians serversCpuMs', 'ms'],
+  )
 }
+
+const withoutEtcd = { only: ['keeper', 'release'] } as const
+const wholeApply = 'the whole `keeper apply --wait` of one edit among 1,000 configs, for 1,000 processes'
 
 const changes: Table = {
   title: 'A change reaches its processes',
   intro:
-    'Three members, a value of 500 bytes, and the first five changes after the joins. Each process is a session with a connection of ' +
-    'its own. Keeper publishes a directory of 1,000 configs after its `plan`, and waits until each Node SDK has confirmed. The peers do ' +
-    'less: they write one key, and their lean clients confirm nothing. ZooKeeper’s event has no value, so its time includes a read.',
-  subjects: ['keeper', 'etcd', 'zookeeper'],
+    'Three members, a value of 500 bytes, and the first five changes after the joins. Each process uses Keeper’s Go SDK or etcd’s ' +
+    'clientv3, on a connection of its own. Keeper checks and publishes the value, and waits as `apply --wait` does. Each of etcd’s ' +
+    'clients confirms by a put, and its publisher watches those keys. For the bare watch nobody confirms. Commands are whole ' +
+    'processes. The servers’ CPU includes heartbeats and samples during that time.',
+  subjects: ['keeper', 'release', 'etcd'],
   rows: [
-    ...reachOf(300, 'a change reaches 300 processes, and all confirm it'),
-    ...reachOf(3_000, 'the same for 3,000 processes'),
+    ...confirmedBy(300, 'one value, until 300 Go processes have confirmed it'),
+    ...confirmedBy(3_000, 'the same for 3,000'),
+    ...rowsOf(
+      `fleet --only keeper --sessions 1000 --scenes apply ${withRelease}`,
+      'own',
+      [wholeApply, '$ medians applyMs', 'ms', { ...withoutEtcd, headline: wholeApply }],
+      ['the keepers’ CPU meanwhile', '$ medians applyCpuMs', 'ms', withoutEtcd],
+      ['`keeper plan` of such an edit', '$ medians planMs', 'ms', withoutEtcd],
+    ),
+    ...rowsOf(
+      `fleet --only keeper --scenes lists --changes 3 ${withRelease}`,
+      'own',
+      ...['ps', 'ledger', 'status', 'discover'].map(
+        (name): Figure => [`\`keeper ${name}\` with 3,000 processes`, `$ medians ${name}Ms`, 'ms', withoutEtcd],
+      ),
+    ),
   ],
 }
 

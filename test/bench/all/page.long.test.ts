@@ -14,15 +14,6 @@ test('a cell has the median of its runs, and stays empty for a system that was n
   expect(headlines([table], sitting)).toContain('| The last | 12,300 ms | 2 ms |  |')
 })
 
-test('rows with one headline share a line of the README, and a caveat stands beside its figures', () => {
-  const rows = [
-    { ...row, only: ['keeper'] },
-    { ...row, only: ['etcd'], caveat: 'does less' },
-  ]
-  const lines = headlines([{ ...table, rows }], sitting).split('\n')
-  expect(lines.slice(2)).toEqual(['| The last | 12,300 ms | 2 ms (does less) |  |'])
-})
-
 test('a figure that is missing or ambiguous is an error', () => {
   expect(() => figureOf(row, 'zookeeper', sitting)).toThrow('expected one figure')
   expect(() => figureOf({ ...row, path: 'lastMs' }, 'keeper', sitting)).toThrow('expected one figure')

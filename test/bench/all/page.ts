@@ -60,16 +60,8 @@ ${tables.map((table) => section(table, sitting)).join('\n')}`
 
 export function headlines(tables: readonly Table[], sitting: Sitting): string {
   const columns = ['keeper', 'etcd', 'zookeeper'] as const
-  const byLabel = new Map<string, string[]>()
-  for (const { rows, subjects } of tables) {
-    for (const row of rows) {
-      if (!row.headline) continue
-      const before = byLabel.get(row.headline) ?? []
-      const noted = (cell: string): string => (cell && row.caveat ? `${cell} (${row.caveat})` : cell)
-      const cells = cellsOf(row, columns, subjects, sitting).map((cell, at) => before[at] || noted(cell))
-      byLabel.set(row.headline, cells)
-    }
-  }
-  const lines = [...byLabel].map(([label, cells]) => [label, ...cells])
+  const lines = tables.flatMap(({ rows, subjects }) =>
+    rows.flatMap((row) => (row.headline ? [[row.headline, ...cellsOf(row, columns, subjects, sitting)]] : [])),
+  )
   return markdown(['', ...columns.map((subject) => sitting.titles[subject])], lines)
 }

@@ -25,10 +25,8 @@ export interface Row {
   readonly digits?: number
   /** The subjects that have this figure, if not all. */
   readonly only?: readonly Subject[]
-  /** The row's label in the README, if it stands there too. Rows with the same one fill one line. */
+  /** The row's label in the README, if it stands there too. */
   readonly headline?: string
-  /** Stands in the README beside each figure of the row. */
-  readonly caveat?: string
 }
 
 export interface Table {

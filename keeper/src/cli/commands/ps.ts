@@ -200,23 +200,32 @@ const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.me
 /** The maximum number of metric columns, not counting `errors`. */
 const METRICS_SHOWN = 2
 
+const slotCell = ({ epoch, slot }: ProcessView__Output): string | undefined =>
+  epoch === '0' ? undefined : String(slot)
+
+function loadCell(live: ProcessView__Output): string | undefined {
+  const load = loadOf(live)
+  return load === undefined ? undefined : `${Math.round(load * 100)} %`
+}
+
 /** Heading and cell of each column. */
 function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWide = false): [string, string][] {
   const { name, role, session, live, used, placed } = row
-  const [load, usage] = [live && loadOf(live), usageOf(row)]
+  const usage = usageOf(row)
+  const values = metrics.length > 0 ? metricsOf(row) : {}
   const sinceMs = placed?.pid ? placed.sinceMs : (live?.startedMs ?? session?.startedUnixMs)
   const cells = {
     INSTANCE: name,
     ROLE: role,
     STATE: live ? stateCell(live) : (placed?.state ?? (session && 'fenced')),
-    SLOT: live?.epoch === '0' ? undefined : live?.slot,
+    SLOT: live && slotCell(live),
     HEALTH: row.health?.state,
-    LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
+    LOAD: live && loadCell(live),
     CPU: usage && percentOf(usage.cpu),
     MEMORY: usage && megabytesOf(usage.rssBytes),
     LAG: used && hasLag(used) ? (used.lagUs < 50 ? '<0.1 ms' : lagOf(used.lagUs)) : undefined,
     STALL: used?.stallUs ? lagOf(used.stallUs) : undefined,
-    ...Object.fromEntries(metrics.map((metric) => [metric, rounded(metricsOf(row)[metric])])),
+    ...Object.fromEntries(metrics.map((metric) => [metric, rounded(values[metric])])),
     VERSION: used?.version || placed?.version || undefined,
     HOST: hostOf(row) || undefined,
     ...(hasAgents && { PID: placed?.pid || undefined, FDS: placed?.usage?.descriptors, RESTARTS: placed?.restarts }),
@@ -259,9 +268,9 @@ export function printPeers({ output }: Context, peers: readonly ProcessView__Out
   const isAdvertised = peers.some(({ weight, metadata }) => weight !== undefined || Object.keys(metadata).length > 0)
   const pairs = (map: Record<string, string>): string => labelText(map) || '-'
   const rows = peers.map((live) => {
-    const cells = new Map(cellsOf({ role: live.role, name: live.name, live }, false, []))
+    const cells = [live.name, live.role, stateCell(live), slotCell(live) ?? '-', loadCell(live) ?? '-']
     const advertised = isAdvertised ? [String(live.weight ?? '-'), pairs(live.metadata)] : []
-    return [...head.map((heading) => cells.get(heading) ?? '-'), pairs(live.addresses), ...advertised]
+    return [...cells, pairs(live.addresses), ...advertised]
   })
   if (output.json) for (const one of peers) output.value(jsonOf(one))
   else output.line(table([...head, 'ADDRESSES', ...(isAdvertised ? ['WEIGHT', 'METADATA'] : [])], rows, empty))

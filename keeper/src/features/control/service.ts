@@ -163,30 +163,16 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
         ...(Object.keys(near).length > 0 && { near }),
         ...(Object.keys(except).length > 0 && { except }),
       })
-      const { processes, unreachableMembers } = await processViews(context, role)
-      const byName = new Map(processes.map((one) => [one.name, one]))
-      for (const { name, unknown } of found) {
-        const process = unknown && readListed(member.store, `${role}/${name}`)
-        if (process) byName.set(name, processView(member.store, process))
+      const { loads, unreachable } = await context.presence.loadsOf(role)
+      const registered = new Map(registeredViews(context.presence, role).map((view) => [view.name, view]))
+      const viewOfFound = ({ name, unknown }: Instance): ProcessView | never[] => {
+        const path = `${role}/${name}`
+        const process = unknown ? readListed(member.store, path) : readProcess(member.store, path)
+        const view = registered.get(name) ?? (process?.live && processView(member.store, process as ListedProcess))
+        return view ? { ...view, load: loads[name] ?? 0 } : []
       }
-      return { processes: found.flatMap(({ name }) => byName.get(name) ?? []), unreachableMembers }
+      return { processes: inOnePass(member.store, () => found.flatMap(viewOfFound)), unreachableMembers: unreachable }
     }),
-  }
-}
-
-/** As `lifecycleViews`, with the loads from all members. */
-async function processViews(
-  context: Pick<OperationsContext, 'member' | 'presence'>,
-  target: string,
-): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }> {
-  const views = inOnePass(context.member.store, () => lifecycleViews(context, target))
-  const roles = [...new Set(views.map(({ role = '' }) => role))]
-  const loads = new Map(
-    await Promise.all(roles.map(async (role) => [role, await context.presence.loadsOf(role)] as const)),
-  )
-  return {
-    processes: views.map((view) => ({ ...view, load: loads.get(view.role ?? '')?.loads[view.name ?? ''] ?? 0 })),
-    unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))],
   }
 }
 
