@@ -81,7 +81,7 @@ export async function runBench(tree: string, bench: readonly string[]): Promise<
 /** Fields of a report that hold no figure of their own. */
 const skipped = new Set(['machine', 'options', 'rounds', 'ratios', 'wanted'])
 
-const nameFields = ['name', 'kind', 'operation', 'fault', 'load', 'subject', 'of', 'during', 'who']
+const nameFields = ['name', 'kind', 'operation', 'fault', 'load', 'subject', 'of', 'during', 'who', 'command']
 
 /** Every number of a bench's JSON, by its path. An item of a list has the name that it gives itself. */
 export function figuresOf(value: unknown, path = ''): [string, number][] {

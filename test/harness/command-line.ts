@@ -3,8 +3,9 @@ import { EventEmitter, once } from 'node:events'
 import { dirname, join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
+import { getOrInsert } from '../../keeper/src/base/maps.js'
 import { type LoadedProgram, loadProgram } from '../../keeper/src/cli/start/bundle.js'
-import { commandNameOf } from '../../keeper/src/cli/start/command-name.js'
+import { commandNameOf, largeCommands } from '../../keeper/src/cli/start/command-name.js'
 
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 
@@ -44,10 +45,12 @@ export function keeperCommand(
   return fitsHere ? runHere(args, env) : keeperProcess(args, env, program)
 }
 
-let loaded: LoadedProgram | undefined
+/** The two bundles, by whether it is that of the large commands. */
+const bundles = new Map<boolean, LoadedProgram>()
 
 async function runHere(args: readonly string[], env: Record<string, string>): Promise<Ended> {
-  loaded ??= loadProgram('status')
+  const isLarge = largeCommands.has(commandNameOf(args))
+  const loaded = getOrInsert(bundles, isLarge, () => loadProgram(isLarge ? 'help' : 'status'))
   const stdout = new PassThrough()
   const stderr = new PassThrough()
   const texts = [text(stdout), text(stderr)] as const

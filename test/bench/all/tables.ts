@@ -1,7 +1,7 @@
 /** The tables of docs/performance.md: which figure of which bench stands in which cell. */
 
 import { besidePeers } from './beside-peers.js'
-import { megabytes, percent, rowsOf, seconds, type Table, withRelease } from './rows.js'
+import { type Figure, keeperOnly, megabytes, percent, rowsOf, seconds, type Table, withRelease } from './rows.js'
 
 const configs: Table = {
   title: 'Configs',
@@ -175,4 +175,72 @@ const sdks: Table = {
   ],
 }
 
-export const tables: readonly Table[] = [...besidePeers, configs, repository, distance, control, soak, sites, sdks]
+/** A figure of a bench that measures in pairs with the newest release. */
+const paired = (label: string, path: string, unit: string): Figure => [
+  label,
+  `${path} own`,
+  unit,
+  { paths: { release: `${path} released` } },
+]
+
+const starts: Table = {
+  title: 'Starts and picks',
+  intro: 'One keeper. The Node SDK is the package that users install. Its memory is what it adds to a process.',
+  subjects: ['keeper', 'release'],
+  rows: [
+    ...rowsOf('commands', 'own', paired('the whole `keeper kv get`', 'kv get job/leader wallMs', 'ms')),
+    ...rowsOf(
+      'sdk',
+      'own',
+      paired('the Node SDK: CPU from `import` to a first config', 'imported firstConfigCpuMs', 'ms'),
+      paired('its resident memory then', 'imported memoryMb', 'MB'),
+      paired('CPU of `discover` among 3,000', 'role discoverCpuMs', 'ms'),
+      paired('`pick(key)`', 'role pickMicros', 'µs'),
+      paired('`pickMany(3, { key })`', 'role pickManyMicros', 'µs'),
+    ),
+  ],
+}
+
+/** The rows of the small and the large input. */
+const chore = (name: string, small: string, large: string, more = {}): Figure[] =>
+  Object.entries({ small, large }).map(([size, label]) => [
+    label,
+    `${name} ${size} wallMs`,
+    's',
+    { ...seconds, paths: { floor: `${name} ${size} floorWallMs` }, ...more },
+  ])
+
+const chores: Table = {
+  title: 'Artefacts, TLS, imports, files and logs',
+  intro:
+    'Whole commands and real agents. Here the floor of an artefact is `curl`, `sha256sum`, `tar` or `unzip`, and `sync`. That of TLS is ' +
+    'the same command without it. That of an import is `keeper check` of its result, which it includes. That of a rendered file is ' +
+    '`keeper exec` without one, and that of a log is a pipe to `cat`.',
+  subjects: ['keeper', 'floor'],
+  rows: rowsOf(
+    'chores',
+    'own',
+    ...chore('tar', 'a tar archive of 500 files of 10 KB, until its process runs', 'a tar archive of 5,000'),
+    ...chore('zip', 'a zip archive of 500', 'a zip archive of 5,000'),
+    ...chore('tls', '`keeper get` of 500 bytes over TLS', 'of 8 MB'),
+    ...chore('nacos', '`keeper import nacos` of 100 files', 'of 1,000 files'),
+    ...chore('consul', '`keeper import consul` of 1,000 keys', 'of 10,000 keys'),
+    ...chore('filled', '`keeper exec` renders 100 values', '10,000 values'),
+    ...chore('list', 'a list of 10 instances', 'a list of 3,000'),
+    ...chore('logWrite', 'a process prints 4 MB, until they are masked', 'it prints 40 MB'),
+    ...chore('logRead', '`keeper logs` of 4 MB', 'of 40 MB', keeperOnly),
+  ),
+}
+
+export const tables: readonly Table[] = [
+  ...besidePeers,
+  configs,
+  repository,
+  distance,
+  control,
+  soak,
+  sites,
+  sdks,
+  starts,
+  chores,
+]

@@ -4,7 +4,6 @@ import { serverTls } from '../subjects/cluster.js'
 import { withScratch } from '../subjects/scratch.js'
 import { table } from '../table.js'
 import { renderIdle, runIdle } from './idle.js'
-import { renderReach, runReach } from './reach.js'
 import { type PushReport, runPush, type Subject } from './run.js'
 import { type Pairing, pairings, startSubject } from './subjects.js'
 
@@ -34,8 +33,6 @@ ${releaseHelp}
   --pace MS         between the warm updates (500)
   --busy N          N programs that only use a processor run beside the warm updates. LOST counts how often a session lost
                     its server, CURRENT the sessions that heard of the last update.
-  --reach N         N members share the sessions, as in the bench fleet. It reports only the time until the last session has
-                    the value, for the first --updates after the joins.
   --idle            no updates: the server's CPU without a session, and with all of them at rest, in % of a core.
                     With --sessions 0 the servers of a round rest at the same time.
   --settle S        with --idle: seconds before each measurement (15)
@@ -48,7 +45,6 @@ ${releaseHelp}
 Examples:
   npm run bench -- push
   npm run bench -- push --only keeper,floor --keeper 0.13.0 --updates 10 --rounds 3
-  npm run bench -- push --reach 3 --only etcd,zookeeper --updates 5
   npm run bench -- push --idle --sessions 0 --only keeper,etcd`
 
 /** The push bench: a table, then one JSON line with the same figures. */
@@ -71,7 +67,6 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
       rest: { type: 'string', default: '20' },
       pin: { type: 'boolean', default: false },
       busy: { type: 'string', default: '0' },
-      reach: { type: 'string' },
       idle: { type: 'boolean', default: false },
       tls: { type: 'boolean', default: false },
       types: { type: 'boolean', default: false },
@@ -97,15 +92,13 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
   await withScratch(async (folder) => {
     const keeperFlags = values['node-flags'].split(' ').filter(Boolean)
     const tls = values.tls ? serverTls(folder) : undefined
-    const members = positive('reach', values.reach ?? '1')
-    const all = pairings(only.split(','), { keeper: values.keeper, keeperFlags, tls }, members)
+    const all = pairings(only.split(','), { keeper: values.keeper, keeperFlags, tls })
     const show = async <Report>(figures: Played<Report>, text: (reports: Report[]) => string): Promise<void> => {
       if (!values.json && values.output !== 'json') console.log(text(figures.reports))
       await give({ output: 'json' }, '', { options, ...figures })
     }
     const plan = { rounds: options.rounds, together: values.idle && options.sessions === 0 }
-    if (values.reach) await show(await play(all, plan, (subject) => runReach(subject, options)), renderReach)
-    else if (values.idle) await show(await play(all, plan, (subject) => runIdle(subject, options)), renderIdle)
+    if (values.idle) await show(await play(all, plan, (subject) => runIdle(subject, options)), renderIdle)
     else await show(await play(all, plan, (subject) => runPush(subject, options)), render)
   })
 }

@@ -124,7 +124,7 @@ export async function runPush(subject: Subject, options: PushOptions): Promise<P
   }
 }
 
-export const everywhere = (fleet: Fleet, seq: number, sessions: number, timeoutMs = 120_000): Promise<boolean> =>
+const everywhere = (fleet: Fleet, seq: number, sessions: number, timeoutMs = 120_000): Promise<boolean> =>
   until(`update ${seq} everywhere`, async () => (await fleet.doneWith(seq)) >= sessions, timeoutMs, POLL_MS)
 
 async function measure(

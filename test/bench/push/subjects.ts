@@ -30,13 +30,12 @@ const names = Object.keys(pairs) as (keyof typeof pairs)[]
 export function pairings(
   wanted: readonly string[],
   choice: Pick<SubjectChoice, 'keeper' | 'keeperFlags' | 'tls'>,
-  members = 1,
 ): Pairing[] {
   const chosen = [...new Set([...wanted, ...(choice.keeper ? ['release'] : [])])].map((one) =>
     oneOf('only', one, names),
   )
   const only = chosen.map((name) => pairs[name][0]).join(',')
-  const servers = new Map(subjects({ ...choice, only, members, hasFloor: true }))
+  const servers = new Map(subjects({ ...choice, only, members: 1, hasFloor: true }))
   return chosen.flatMap((name) => {
     const [server, kind] = pairs[name]
     const make = servers.get(server)
