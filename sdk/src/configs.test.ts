@@ -269,6 +269,22 @@ describe('a callback', () => {
     expect(keeper.acks.slice(-2)).toEqual(['r5 RECEIVED', 'r7 APPLIED'])
   })
 
+  test('that outlasts its stream is reported by the name of its config, because the next keeper knows no push', async () => {
+    const keeper = await started()
+    const room = await keeper.config('push/room', 4, 4)
+    const { open, passed } = gate()
+    room.onUpdate(() => passed)
+    await keeper.push(5, { 'push/room': 5 })
+    await keeper.breakStream()
+    await keeper.runtime.advance(1_000)
+    await keeper.welcome({ resumed: true, current: ['push/room'] })
+    open()
+    await keeper.runtime.settle()
+    expect(keeper.sent('acks').at(-1)?.acks.at(-1)?.configs).toMatchObject([
+      { name: 'push/room', revision: '5', state: 'ACK_STATE_APPLIED' },
+    ])
+  })
+
   test('that hangs holds up nobody else', async () => {
     const keeper = await started()
     const room = await keeper.config('push/room', 4, 4)

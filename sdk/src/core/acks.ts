@@ -8,6 +8,8 @@ import type { FeedDeps } from './feed.js'
 export class Acks {
   readonly #deps: FeedDeps
   readonly #open = new Set<number>()
+  /** The keeper of a later stream knows no earlier push, so the ack of one must list all its configs. */
+  lostStreams = 0
 
   constructor(deps: FeedDeps) {
     this.#deps = deps

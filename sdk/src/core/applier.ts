@@ -83,7 +83,8 @@ export class Applier {
   }
 
   /** Drops withheld changes after a lost stream. The next hello makes the keeper send them again. */
-  forgetWithheld(): void {
+  disconnected(): void {
+    this.acks.lostStreams++
     this.#withheld.drop(() => true)
     this.feed.forgetPushes()
   }

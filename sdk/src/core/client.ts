@@ -319,7 +319,7 @@ export class Client {
   }
 
   #onDisconnected(error: KeeperClientError): void {
-    this.applier.forgetWithheld()
+    this.applier.disconnected()
     this.control.disconnected()
     this.configs.disconnected()
     this.#connection.enter('away', error)

@@ -59,10 +59,12 @@ export class Swapper implements Swapping {
     if (prepared.some(({ entry }) => entry.onFed)) this.#acks.push(position, 'received', '', [])
     for (const { entry } of prepared) if (entry.held) entry.wake()
     const swaps = prepared.map(asSwapped)
+    const { lostStreams } = this.#acks
     let cancelReceived: CancelTimer = () => {}
     const isDone = this.#callBack(swaps, { revision: position.revision, changes }, (failures, isGivenUp) => {
       cancelReceived()
-      if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures)
+      const isOfLostStream = this.#acks.lostStreams > lostStreams
+      if (failures.length > 0 || !isGivenUp) this.#ackOutcome(position, swaps, failures, isOfLostStream)
       if (failures.length > 0) this.#retryFirstCalls(swaps)
     })
     if (isDone || isAnnounced) return
@@ -166,7 +168,7 @@ export class Swapper implements Swapping {
   }
 
   /** Acks a push as applied or failed, unless later pushes have replaced all its values. */
-  #ackOutcome(position: Position, swaps: readonly Prepared[], failures: readonly string[]): void {
+  #ackOutcome(position: Position, swaps: readonly Prepared[], failures: readonly string[], listsAll = false): void {
     if (this.#record(position.revision, swaps, failures).length === 0) return
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
     // An ack lists a config only if its state differs from the push's: it was withheld, replaced since, is being
@@ -177,7 +179,8 @@ export class Swapper implements Swapping {
       entry.onFed !== undefined ||
       entry.reported !== reported ||
       entry.restartFor.length > 0
-    const named = reported === 'failed' || this.#acks.isOpen(position.revision) ? swaps : swaps.filter(differs)
+    const named =
+      listsAll || reported === 'failed' || this.#acks.isOpen(position.revision) ? swaps : swaps.filter(differs)
     this.#acks.push(
       position,
       reported,
