@@ -45,3 +45,19 @@ test('each call names the release, and only a read goes out before the keeper ha
   await answers
   expect(calls.slice(2)).toEqual([`Txn ${versionNumber}`])
 })
+
+test('a stream goes to the next keeper if the first dies while it is asked for its release', async () => {
+  const dying = createGrpcServer(({ stream }) => stream.session.destroy())
+  const well = createGrpcServer(({ url }, response) => {
+    const body = url.endsWith('Identify') ? services.cluster.Identify.responseSerialize({ release: '0.15.0' }) : []
+    response.writeHead(200, { 'content-type': 'application/grpc' }).addTrailers({ 'grpc-status': '0' })
+    response.end(Buffer.from([0, 0, 0, 0, body.length, ...body]))
+  })
+  for (const server of [dying, well]) await once(server.listen(0, '127.0.0.1'), 'listening')
+  const client = new KeeperClient([dying, well].map((server) => `127.0.0.1:${(server.address() as AddressInfo).port}`))
+  onTestFinished(() => {
+    client.close()
+    for (const server of [dying, well]) server.close()
+  })
+  expect(await Array.fromAsync(await client.stream('configs', 'Apply'))).toHaveLength(1)
+})

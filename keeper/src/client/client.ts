@@ -293,14 +293,24 @@ export class KeeperClient {
   }
 
   async #connected(service: ServiceName, method: string) {
-    const endpoint = await this.#connectedEndpoint()
-    await this.#admitAt(endpoint)
-      .then(() => this.#checkRelease(endpoint))
-      .catch((error: KeeperError) => {
-        this.#markFailed(endpoint, error)
-        throw error
-      })
+    const endpoint = await this.#checkedEndpoint()
     return { client: this.#client(endpoint), definition: methodDefinition(service, method), endpoint }
+  }
+
+  /** Goes on to the next keeper if one fails during the checks. It has not got the request yet. */
+  async #checkedEndpoint(): Promise<string> {
+    for (let left = this.#endpoints.length; ; left--) {
+      const endpoint = await this.#connectedEndpoint()
+      try {
+        await this.#admitAt(endpoint)
+        await this.#checkRelease(endpoint)
+        return endpoint
+      } catch (thrown) {
+        const error = thrown as KeeperError
+        this.#markFailed(endpoint, error)
+        if (left <= 1 || !isKeeperFailure(error) || !(await this.hasAnother())) throw error
+      }
+    }
   }
 
   async #connectedEndpoint(): Promise<string> {
