@@ -121,6 +121,8 @@ test('a selector picks whom to wait for, and the output says that everyone gets 
     await (await counter.join({ cluster: 'push', instance })).config('push/room')
   const waited = await apply(30, '--wait-for', 'instance=room-2', '--wait', '100%')
   expect(waited.stdout).toContain('2 processes get it · waiting for 1 of them\n1/1 applied\n')
+  const mistyped = await apply(32, '--wait-for', 'instance=romo-2', '--wait')
+  expect(mistyped).toMatchObject({ code: 6, stderr: expect.stringContaining('counts none of the 2 processes') })
   const alone = await apply(31, '--wait-for', 'instance=room-2')
   expect(alone.stderr).toContain('--wait-for has no effect without --wait')
 })

@@ -218,8 +218,8 @@ const chores: Table = {
     '`keeper exec` without one, and that of a log is a pipe to `cat`.',
   subjects: ['keeper', 'floor'],
   rows: rowsOf(
-    'chores',
-    'own',
+    'chores --rounds 1',
+    'slow',
     ...chore('tar', 'a tar archive of 500 files of 10 KB, until its process runs', 'a tar archive of 5,000'),
     ...chore('zip', 'a zip archive of 500', 'a zip archive of 5,000'),
     ...chore('tls', '`keeper get` of 500 bytes over TLS', 'of 8 MB'),

@@ -54,7 +54,14 @@ interface ShownChange extends Changed {
 export async function waitForChange(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
   const waited = await awaitChange(context, changed, wait)
   print(context.output, changed, waited)
-  return exitCodeOfWait[outcomeOf(waited)]
+  const [outcome, { view, allProcesses = 0 }] = [outcomeOf(waited), waited]
+  if (view && wait.count > view.processes)
+    context.output.error(`--wait ${wait.count} needs more processes than the ${view.processes} that it counts`)
+  // A folder without a change is awaited in parts, and the labels need not fit each of them.
+  const hasSeenNothing = view?.processes === 0 && allProcesses > 0 && !changed.isResultPrinted
+  if (outcome !== 'reached' || !hasSeenNothing) return exitCodeOfWait[outcome]
+  context.output.error(`--wait-for counts none of the ${allProcesses} processes: see \`keeper ps --wide\``)
+  return exitCodeOfWait.inconclusive
 }
 
 function print(
