@@ -38,7 +38,7 @@ const packageFolders: Record<string, readonly string[]> = {
   chokidar: ['compiler'],
   mustache: ['compiler'],
   'smol-toml': ['compiler'],
-  'lru-cache': ['store/blobs', 'compiler', 'cli/output/width.ts', 'features/config/push/spellings.ts'],
+  'lru-cache': ['store/blobs', 'compiler', 'cli/output/width.ts', 'features/config'],
   'string-width': ['cli/output/width.ts'],
   'dot-properties': ['compiler'],
   'fastest-levenshtein': ['compiler'],

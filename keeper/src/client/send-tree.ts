@@ -1,7 +1,7 @@
 import type { ApplyHeader, ApplyRequest, Exact, LackingParts__Output, Sendable } from '@keeper/proto'
 import { limits } from '../base/limits.js'
+import { hashOfPart, partsOf } from '../compiler/source/tree-parts.js'
 import type { SourceFile, SourceTree } from '../compiler/types.js'
-import { hashOfPart, partsOf } from '../model/tree-parts.js'
 import type { StreamCall } from './client.js'
 import { newRequestId, withRetries } from './retry.js'
 import type { ClientContext } from './types.js'

@@ -49,8 +49,11 @@ const hub = {
   clusterInstances: async () => ({ unreachable: [2], rows: [live('room-1', 1), live('room-2', 2)] }),
 }
 
+const gathered = async () => ({ unreachable: [2], rows: [entry('room-1', 1), entry('room-2', 2)] })
+
 const cluster = {
-  query: async () => ({ unreachable: [2], rows: [entry('room-1', 1), entry('room-2', 2)] }),
+  query: gathered,
+  arrivals: gathered,
   readers: async () => [],
   watch: () => {},
 }

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { fetchPlan, sendApply } from '../../../client/applying.js'
 import { KeeperClient } from '../../../client/client.js'
 import { readTree } from '../../../compiler/source/read-tree.js'
+import { hashOfPart } from '../../../compiler/source/tree-parts.js'
 import { tree } from '../../../compiler/testing/tree.js'
 import { startKeeper } from '../../../main.js'
-import { hashOfPart } from '../../../model/tree-parts.js'
 import { KnownParts } from './known-parts.js'
 
 const anyPort = { host: '127.0.0.1', port: 0 }

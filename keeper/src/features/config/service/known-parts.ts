@@ -4,8 +4,8 @@ import { LRUCache } from 'lru-cache'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { getOrInsert } from '../../../base/maps.js'
+import { hashOfPart } from '../../../compiler/source/tree-parts.js'
 import type { SourceFile } from '../../../compiler/types.js'
-import { hashOfPart } from '../../../model/tree-parts.js'
 
 type Part = readonly SourceFile[]
 

@@ -17,6 +17,7 @@ import { Publisher } from '../../../features/config/publish/publisher.js'
 import { changesService } from '../../../features/config/service/changes-service.js'
 import { configsService } from '../../../features/config/service/configs-service.js'
 import { controlService } from '../../../features/config/service/control-service.js'
+import { KnownParts } from '../../../features/config/service/known-parts.js'
 import { secretCheck, secretReach, secretRollout } from '../../../features/config/service/secret-rollout.js'
 import { configStatus } from '../../../features/config/service/status.js'
 import { controlFeature } from '../../../features/control/feature.js'
@@ -105,6 +106,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     ...(seen as typeof real),
     publisher,
     compiler,
+    parts: new KnownParts(),
     sources: () => [],
   }
   const http = new ConfigsHttp(configs, waitersMax)

@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto'
 import { crc32 } from 'node:zlib'
-import { limits } from '../base/limits.js'
-import type { SourceFile } from '../compiler/types.js'
+import { limits } from '../../base/limits.js'
+import type { SourceFile } from '../types.js'
 
 /** SHA-256 of the paths and bytes, in this order. */
 export function hashOfPart(files: readonly SourceFile[]): Buffer {
