@@ -46,13 +46,13 @@ export function withVerdict(
   // Failures end the wait only by their verdict, because the keepers may be about to take the change back.
   // The leader says `watching` once it has the first counts of requests, and they look well.
   const awaitsCounts = hearing.countsErrors && !isPartial && verdict.cause !== 'watching'
-  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts
+  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts || seen.processes.some(isRefusal)
   return {
     ...seen,
     verdict,
     enough: seen.enough && !isAwaited,
-    cannotSucceed: seen.cannotSucceed && !isAwaited && !seen.processes.some(isRefusal),
-    awaitsVerdict: isAwaited || seen.processes.some(isRefusal),
+    cannotSucceed: seen.cannotSucceed && !isAwaited,
+    awaitsVerdict: isAwaited,
   }
 }
 
