@@ -31,8 +31,25 @@ export interface Waited {
   readonly goal?: 'reached' | 'in-doubt'
   /** Absent unless the rollout is done, or if the signal has aborted. */
   readonly view?: FollowView__Output | undefined
-  /** With a selector: how many processes get the change. */
-  readonly allProcesses?: number | undefined
+}
+
+/** How many processes get a change, and how many of them the selector of its wait counts. */
+export interface Selection {
+  readonly all: number
+  readonly selected: number
+}
+
+/** Undefined without a selector, or if the signal has aborted. */
+export async function selectionOf(
+  context: ClientContext,
+  changed: Changed,
+  wait: Wait,
+): Promise<Selection | undefined> {
+  if (Object.keys(wait.selector).length === 0) return undefined
+  const [all, some] = await Promise.all(
+    [{}, wait.selector].map((selector) => viewNow(context, changed, { ...wait, selector })),
+  )
+  return all && some && { all: all.processes, selected: some.processes }
 }
 
 export async function awaitChange(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
@@ -41,7 +58,7 @@ export async function awaitChange(context: ClientContext, changed: Changed, wait
   if (rolled.rollouts.some((one) => one.state !== 'done' || one.undone.length > 0 || isUnreached(one))) return rolled
   // Roles without steps, and processes that the rollout skipped, may not have applied the change yet.
   const timeoutMs = wait.timeoutMs - (wait.hasDefaultTimeout ? 0 : performance.now() - beganAt)
-  return { ...rolled, ...(await awaitProcesses(context, changed, { ...wait, timeoutMs })) }
+  return { ...rolled, view: await awaitProcesses(context, changed, { ...wait, timeoutMs }) }
 }
 
 /** `inconclusive`: the time is over, or a doubt stands against the goal. */
@@ -126,10 +143,7 @@ async function isPartialGoalReached(
 }
 
 /** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
-async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wait): Promise<Omit<Waited, 'rollouts'>> {
-  // The selector limits only the waiting. All processes get the change.
-  const all =
-    Object.keys(wait.selector).length > 0 ? await viewNow(context, changed, { ...wait, selector: {} }) : undefined
+async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited['view']> {
   let view: FollowView__Output | undefined
   const isExtended = (): boolean => view !== undefined && extendsTimeout(view, wait)
   do {
@@ -142,15 +156,13 @@ async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wa
       request,
       () => isExtended() || performance.now() < deadline,
     )) {
-      if (!view && all)
-        context.notify({ kind: 'selected', processes: all.processes, needed: neededOf(next.processes, wait) })
       view = next
       context.notify({ kind: 'followed', view })
       if (view.ended) break
     }
     if (view && isExtended()) context.notify({ kind: 'extended', view })
   } while (isExtended() && !context.signal.aborted)
-  return { view, allProcesses: all?.processes }
+  return view
 }
 
 const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number =>

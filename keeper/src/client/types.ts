@@ -32,8 +32,6 @@ type Rollouts = readonly RolloutView__Output[]
 
 type WaitEvent =
   | { readonly kind: 'rolling-out'; readonly rollouts: Rollouts; readonly before: Rollouts }
-  /** A wait with a selector begins. */
-  | { readonly kind: 'selected'; readonly processes: number; readonly needed: number }
   /** `extended`: a deployment has outlasted the default timeout. */
   | { readonly kind: 'followed' | 'extended'; readonly view: FollowView__Output }
   /** The processes that a restart, a stop or a drain waits for; or why the keepers do not say. */

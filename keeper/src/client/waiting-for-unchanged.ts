@@ -7,32 +7,43 @@ import type { Changed } from './following.js'
 import { isInProgress } from './rollouts.js'
 import type { ClientContext } from './types.js'
 
-/** Waits for the folder's running rollouts, then for its roles and configs. Returns the first failure of `waiter`. */
+type Step<Failure> = (changed: Changed) => Promise<Failure | undefined>
+
+/**
+ * Gives `check` all of the folder's roles and configs. Then `wait` gets its running rollouts, and at last its roles and
+ * unapplied configs. Returns the first failure.
+ */
 export async function awaitUnchanged<Failure>(
   context: ClientContext,
   { files }: SourceTree,
-  waiter: (changed: Changed) => Promise<Failure | undefined>,
+  { check, wait }: Record<'check' | 'wait', Step<Failure>>,
 ): Promise<Failure | undefined> {
-  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  let roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
   const configs = configsOf(files)
+  const own = new Set([...roles, ...configs])
+  const withRoles = async (step: Step<Failure>, some: readonly string[]): Promise<Failure | undefined> => {
+    const run = async (names: readonly string[]): Promise<Failure | undefined> =>
+      names.length === 0 ? undefined : await step({ names: [...new Set(names)], revision: 0 })
+    try {
+      return await run([...roles, ...some])
+    } catch (thrown) {
+      // The folder may hold role files of other teams, which this client may not read.
+      if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+      context.notify({ kind: 'roles-hidden', error: asKeeperError(thrown) })
+      roles = []
+      return await run(some.filter(isOrdinary))
+    }
+  }
+  const refusal = await withRoles(check, [...configs].filter(isOrdinary))
+  if (refusal !== undefined) return refusal
   const hidden = await unreadableConfigs(context, configs)
   if (hidden.length > 0) context.notify({ kind: 'configs-hidden', names: hidden })
-  for (const running of await runningRollouts(context, new Set([...roles, ...configs]))) {
-    const failure = await waiter({ ...running, hasRollout: true })
+  for (const running of await runningRollouts(context, own)) {
+    const failure = await wait({ ...running, hasRollout: true })
     if (failure !== undefined) return failure
   }
-  const waitFor = async (names: readonly string[]): Promise<Failure | undefined> =>
-    names.length === 0 ? undefined : await waiter({ names: [...new Set(names)], revision: 0 })
   // The ledger leaves out the hidden configs, but their publisher may follow them.
-  const open = [...hidden, ...(await unappliedConfigs(context, configs))]
-  try {
-    return await waitFor([...roles, ...open])
-  } catch (thrown) {
-    // The folder may hold role files of other teams, which this client may not read.
-    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
-    context.notify({ kind: 'roles-hidden', error: asKeeperError(thrown) })
-    return await waitFor(open.filter(isOrdinary))
-  }
+  return await withRoles(wait, [...hidden, ...(await unappliedConfigs(context, configs))])
 }
 
 /** False for Keeper's own files and for shared ones. No process subscribes to those. */

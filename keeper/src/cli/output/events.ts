@@ -4,7 +4,6 @@ import { briefList } from '../../base/brief-list.js'
 import { summary, unfinishedText } from '../../client/summary.js'
 import type { ClientEvent, Notify } from '../../client/types.js'
 import { lackingText } from '../../model/commits.js'
-import { counted } from './counted.js'
 import type { Output } from './output.js'
 import { printDiagnostics } from './published.js'
 import { showRollouts } from './rollout-view.js'
@@ -41,10 +40,6 @@ export function eventPrinter(output: Output): Notify {
         return printDiagnostics(output, event.diagnostics, event.dir)
       case 'rolling-out':
         return showRollouts(output, event.rollouts, event.before)
-      case 'selected':
-        return output.line(
-          output.json ? [] : `${counted(event.processes, 'process')} get it · waiting for ${event.needed} of them`,
-        )
       case 'followed':
         return output.progress(`${bar(event.view)} ${summary(event.view)}${awaitedText(event.view)}`)
       case 'extended':
@@ -67,7 +62,7 @@ const sendingText = (sent: number, files: number, seconds: number): string =>
 type EventOf<Kind, Event = ClientEvent> = Event extends { kind: infer Own } ? (Kind extends Own ? Event : never) : never
 type NoteKind = Exclude<
   ClientEvent['kind'],
-  'sending' | 'compiled' | 'rolling-out' | 'selected' | 'followed' | 'extended' | 'unfinished'
+  'sending' | 'compiled' | 'rolling-out' | 'followed' | 'extended' | 'unfinished'
 >
 
 /** The events that are one line on standard error. */

@@ -7,8 +7,11 @@ import {
   awaitChange,
   isRoleFile,
   isUnreached,
+  neededOf,
   objectionTo,
   outcomeOf,
+  type Selection,
+  selectionOf,
   type Waited,
   type WaitOutcome,
 } from '../../client/following.js'
@@ -16,6 +19,7 @@ import { verdictText } from '../../client/verdict-text.js'
 import { awaitUnchanged } from '../../client/waiting-for-unchanged.js'
 import type { SourceTree } from '../../compiler/types.js'
 import type { Context } from '../context.js'
+import { counted } from '../output/counted.js'
 import type { Output } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { errorLines, printRollouts, rolloutGoesOn } from '../output/rollout-view.js'
@@ -40,34 +44,53 @@ export async function waitForSecret(context: Context, { names, revision }: Chang
 
 /** For a folder whose apply changed nothing. Returns the exit code. */
 export async function waitForUnchanged(context: Context, tree: SourceTree, wait: Wait): Promise<number> {
-  const failureOf = async (changed: Changed): Promise<number | undefined> =>
-    (await waitForChange(context, { ...changed, isResultPrinted: true }, wait)) || undefined
-  return (await awaitUnchanged(context, tree, failureOf)) ?? ExitCode.done
+  const failure = await awaitUnchanged(context, tree, {
+    check: async (changed) => refusalOf(context.output, await selectionOf(context, changed, wait)),
+    wait: async (changed) => (await waitAndPrint(context, { ...changed, isResultPrinted: true }, wait)) || undefined,
+  })
+  return failure ?? ExitCode.done
 }
 
 interface ShownChange extends Changed {
   /** The command has already printed its result, so a successful wait adds nothing to stdout. */
   readonly isResultPrinted?: boolean
+  /** With a selector: how many processes get the change. */
+  readonly allProcesses?: number | undefined
 }
 
 /** Returns the exit code. */
 export async function waitForChange(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
+  const { output } = context
+  const selection = await selectionOf(context, changed, wait)
+  const refusal = refusalOf(output, selection)
+  if (refusal !== undefined) return refusal
+  if (selection && !output.json && !changed.isResultPrinted)
+    output.line(
+      `${counted(selection.all, 'process')} get it · waiting for ${neededOf(selection.selected, wait)} of them`,
+    )
+  return await waitAndPrint(context, { ...changed, allProcesses: selection?.all }, wait)
+}
+
+/** The exit code of a wait whose labels select none of the processes, because it would pass without evidence. */
+function refusalOf(output: Output, selection: Selection | undefined): number | undefined {
+  if (!selection || selection.selected > 0 || selection.all === 0) return undefined
+  output.error(`--wait-for counts none of the ${counted(selection.all, 'process')}: see \`keeper ps --wide\``)
+  return exitCodeOfWait.inconclusive
+}
+
+async function waitAndPrint(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
   const waited = await awaitChange(context, changed, wait)
+  const { view } = waited
   print(context.output, changed, waited)
-  const [outcome, { view, allProcesses = 0 }] = [outcomeOf(waited), waited]
   if (view && wait.count > view.processes)
     context.output.error(`--wait ${wait.count} needs more processes than the ${view.processes} that it counts`)
-  // A folder without a change is awaited in parts, and the labels need not fit each of them.
-  const hasSeenNothing = view?.processes === 0 && allProcesses > 0 && !changed.isResultPrinted
-  if (outcome !== 'reached' || !hasSeenNothing) return exitCodeOfWait[outcome]
-  context.output.error(`--wait-for counts none of the ${allProcesses} processes: see \`keeper ps --wide\``)
-  return exitCodeOfWait.inconclusive
+  return exitCodeOfWait[outcomeOf(waited)]
 }
 
 function print(
   output: Output,
-  { names, hasRollout, isResultPrinted }: ShownChange,
-  { rollouts, view, allProcesses, goal }: Waited,
+  { names, hasRollout, isResultPrinted, allProcesses }: ShownChange,
+  { rollouts, view, goal }: Waited,
 ): void {
   printRollouts(output, rollouts)
   if (goal)
