@@ -1,4 +1,4 @@
-// Writes what is generated from the .proto files into proto/src/gen: the descriptors, the types, and the session stream's
+// Writes what is generated from the .proto files into proto/src/gen: the descriptors, the types, and the
 // codecs. It needs protoc. With --check it writes nothing and fails when what stands there is stale.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import protobuf from 'protobufjs'
 import descriptors from 'protobufjs/ext/descriptor/index.js'
-import { codecsOf, listDecodersOf } from './write-codecs.mjs'
+import { codecsOf } from './write-codecs.mjs'
 import { methodsOf } from './write-methods.mjs'
 import { plainOf } from './write-plain.mjs'
 
@@ -83,7 +83,6 @@ function generate(out) {
   writeFileSync(join(out, 'methods.ts'), header + methodsOf(root))
   writeFileSync(join(out, 'descriptor.ts'), `${header}export const descriptor: object = ${json}\n`)
   writeFileSync(join(out, 'codecs.ts'), codecsOf(root))
-  writeFileSync(join(out, 'list-decoders.ts'), listDecodersOf(root))
   writeFileSync(join(out, 'plain.ts'), plainOf(root))
   writeFileDescriptors(out)
 }

@@ -1,15 +1,23 @@
-// The codecs of the session stream's messages, as TypeScript: what every request of every process passes through. They
-// read and write the same plain objects as proto-loader with the options of proto/src/services.ts.
+// Writes the codecs of all messages as TypeScript. They read and write the same plain objects as proto-loader with the
+// options of proto/src/definition.ts.
 import protobuf from 'protobufjs'
 
-/** Commands read thousands of these rows, which takes protobufjs three times as long. They get only decoders. */
-const lists = ['ProcessList', 'ProcessesResponse', 'LedgerView']
-const roots = ['ClientFrame', 'ServerFrame', 'ConfigChange', 'Push', 'Status', 'KvWatchResponse']
+/** The messages that the SDK uses. Each has exports of its own, so that a bundler can leave the others out. */
+const ofSessions = ['ClientFrame', 'ServerFrame', 'ConfigChange', 'Push', 'Status', 'KvWatchResponse']
 const scalars = {
   uint32: { type: 0, write: (value) => `writer.varint(${value} >>> 0)`, read: 'reader.varint()', zero: '0' },
+  int32: { type: 0, long: 'int64', read: '(reader.varint() | 0)', zero: '0' },
+  sint32: { type: 0, write: (value) => `writer.sint32(${value})`, read: 'reader.sint32()', zero: '0' },
+  int64: { type: 0, long: 'int64', read: 'reader.int64()', zero: "'0'" },
   double: { type: 1, write: (value) => `writer.double(${value})`, read: 'reader.double()', zero: '0' },
   bool: { type: 0, write: (value) => `writer.byte(${value} ? 1 : 0)`, read: 'reader.boolean()', zero: 'false' },
-  uint64: { type: 0, long: 'uint64', read: 'reader.uint64()', zero: "'0'" },
+  uint64: {
+    type: 0,
+    long: 'uint64',
+    write: (value) => `if (!writer.uint64(${value})) writer.byte(0)`,
+    read: 'reader.uint64()',
+    zero: "'0'",
+  },
   fixed64: { type: 1, long: 'fixed64', read: 'reader.fixed64()', zero: "'0'" },
   sfixed64: { type: 1, long: 'fixed64', read: 'reader.sfixed64()', zero: "'0'" },
   string: { type: 2, write: (value) => `writer.string(${value})`, read: 'reader.string()', zero: "''" },
@@ -17,7 +25,7 @@ const scalars = {
 }
 
 /** Every message that one of these may hold. */
-function reachable(root, names) {
+function reachable(roots) {
   const found = new Map()
   const visit = (type) => {
     if (found.has(type.fullName)) return
@@ -25,7 +33,7 @@ function reachable(root, names) {
     for (const field of type.fieldsArray)
       if (field.resolve().resolvedType instanceof protobuf.Type) visit(field.resolvedType)
   }
-  for (const name of names) visit(root.lookupType(`keeper.v1.${name}`))
+  roots.forEach(visit)
   return [...found.values()].sort((a, b) => a.name.localeCompare(b.name))
 }
 
@@ -38,7 +46,7 @@ function enumsOf(types) {
 }
 
 /** Compare.Target → Compare_Target */
-const identifier = (type) => type.fullName.replace(/^\.keeper\.v1\./, '').replaceAll('.', '_')
+const identifier = (type) => type.fullName.replace(/^.*\.v1\./, '').replaceAll('.', '_')
 
 const tagOf = (field, type) => (field.id << 3) | type
 const writeTag = (field, type) => {
@@ -77,14 +85,13 @@ function writeField(field) {
     return `  if (${value} != null) {\n    const number = typeof ${value} === 'number' ? ${value} : (${identifier(resolvedType)}Numbers[${value}] ?? 0)\n    ${field.partOf ? '' : 'if (number !== 0) '}{\n      writer.varint(number)\n      ${writeTag(field, 0)}\n    }\n  }`
   const scalar = scalars[field.type]
   if (!scalar) throw new Error(`${field.fullName}: ${field.type} is not supported`)
-  if (field.partOf && field.type === 'uint64')
-    return `  if (${value} != null) {\n    if (!writer.uint64(${value})) writer.byte(0)\n    ${writeTag(field, 0)}\n  }`
-  if (scalar.long) return `  if (${value} != null && writer.${scalar.long}(${value})) ${writeTag(field, scalar.type)}`
+  if (scalar.long && !field.partOf)
+    return `  if (${value} != null && writer.${scalar.long}(${value})) ${writeTag(field, scalar.type)}`
   const there = field.partOf ? `${value} != null` : scalar.type === 2 ? `${value}?.length` : value
   return `  if (${there}) {\n${one(value, '    ')}\n  }`
 }
 
-const isPacked = (field) => field.repeated && field.type === 'uint32'
+const isPacked = (field) => field.repeated && scalars[field.type]?.type === 0
 
 function writeMap(field, value) {
   if (field.keyType !== 'string' || !(field.type === 'string' || field.resolvedType instanceof protobuf.Type))
@@ -151,7 +158,9 @@ function readMessage(type) {
   const cases = fields.flatMap((field) => [
     `      case ${tagOf(field, typeOf(field))}: ${readField(field, type)}; break`,
     ...(isPacked(field)
-      ? [`      case ${tagOf(field, 2)}: readPacked(reader, reader.inner(end), ${field.name}); break`]
+      ? [
+          `      case ${tagOf(field, 2)}: readPacked(reader, reader.inner(end), ${field.name}, () => ${scalars[field.type].read}); break`,
+        ]
       : []),
   ])
   const all = [
@@ -180,24 +189,28 @@ function writeMessage(type) {
 }
 
 function writeEnum(type) {
-  const numbers = Object.entries(type.values).map(([key, value]) => `${key}: ${value}`)
-  return `const ${identifier(type)}Numbers: Record<string, number> = { ${numbers.join(', ')} }\n${readEnum(type)}`
-}
-
-function readEnum(type) {
   const name = identifier(type)
   const numbers = Object.entries(type.values)
-  return `const ${name}Names: Record<number, string> = { ${numbers.map(([key, value]) => `${value}: '${key}'`).join(', ')} }
+  return `const ${name}Numbers: Record<string, number> = { ${numbers.map(([key, value]) => `${key}: ${value}`).join(', ')} }
+const ${name}Names: Record<number, string> = { ${numbers.map(([key, value]) => `${value}: '${key}'`).join(', ')} }
 const ${name}Of = (number: number): string | number => ${name}Names[number] ?? number`
 }
 
+/** The requests and responses of all methods below a namespace. */
+const calledIn = (namespace) => [
+  ...(namespace.methodsArray ?? []).flatMap((method) => [method.resolvedRequestType, method.resolvedResponseType]),
+  ...(namespace.nestedArray ?? []).flatMap(calledIn),
+]
+
 /** The text of proto/src/gen/codecs.ts. */
 export function codecsOf(root) {
-  const types = reachable(root, roots)
-  const names = types.map(identifier)
+  const called = [...new Set(calledIn(root))]
+  const types = reachable([...called, ...ofSessions.map((name) => root.lookupType(`keeper.v1.${name}`))])
+  const importOf = ({ name, fullName }) =>
+    `import type { ${name}, ${name}__Output } from '.${fullName.replaceAll('.', '/')}.js'`
   return `// Generated from the .proto files by \`npm run generate\`.
-import type { ${names.flatMap((name) => [name, `${name}__Output`]).join(', ')} } from './messages.js'
-import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
+${types.map(importOf).join('\n')}
+import { decode, encode, type MessageCodec, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
 
@@ -205,22 +218,11 @@ ${enumsOf(types).map(writeEnum).join('\n\n')}
 
 ${types.flatMap((type) => [writeMessage(type), readMessage(type)]).join('\n\n')}
 
-${roots.map((name) => `export const encode${name} = (message: ${name}): Buffer => encode(write${name}, message)\nexport const decode${name} = (bytes: Uint8Array): ${name}__Output => decode(read${name}, bytes)`).join('\n')}
-`
-}
+${ofSessions.map((name) => `export const encode${name} = (message: ${name}): Buffer => encode(write${name}, message)\nexport const decode${name} = (bytes: Uint8Array): ${name}__Output => decode(read${name}, bytes)`).join('\n')}
 
-/** The text of proto/src/gen/list-decoders.ts. */
-export function listDecodersOf(root) {
-  const types = reachable(root, lists)
-  return `// Generated from the .proto files by \`npm run generate\`.
-import type { ${types.map((type) => `${identifier(type)}__Output`).join(', ')} } from './messages.js'
-import { decode, type Mutable, readEntry } from '../wire-codec.js'
-import type { WireReader } from '../wire-reader.js'
-
-${[...enumsOf(types).map(readEnum), ...types.map(readMessage)].join('\n\n')}
-
-export const listDecoders: Readonly<Record<string, (bytes: Uint8Array) => object>> = {
-${lists.map((name) => `  ${name}: (bytes) => decode(read${name}, bytes),`).join('\n')}
+/** The requests and responses of all methods. */
+export const messageCodecs: Readonly<Record<string, MessageCodec>> = {
+${called.map(({ name }) => `  ${name}: { write: write${name}, read: read${name} },`).join('\n')}
 }
 `
 }

@@ -171,7 +171,7 @@ describe('the modules', () => {
     const breaches: string[] = []
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
-      proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$|protobufjs\/light\.js$)/,
+      proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
       agent:
         /^(?:\.|node:|@keeper\/(?:sdk|sdk\/host-lock|sdk\/mask|sdk\/seal|proto\/wire)$|(?:tar|yauzl|https-proxy-agent)$)/,
     }

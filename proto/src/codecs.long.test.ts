@@ -2,8 +2,7 @@ import type { MessageTypeDefinition } from '@grpc/proto-loader'
 import protobuf from 'protobufjs'
 import { describe, expect, test } from 'vitest'
 import { descriptor } from './gen/descriptor.js'
-import { listDecoders } from './gen/list-decoders.js'
-import { clientFrame, configChange, definition, serverFrame, status } from './index.js'
+import { clientFrame, configChange, definition, serverFrame, services, status } from './index.js'
 
 /** Numbers in [0, 1), the same each time. */
 function random(seed: number): () => number {
@@ -30,14 +29,16 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
     if (field.type === 'bytes') return Buffer.alloc(Math.floor(unit() ** 4 * 400), pick([0, 7, 255]))
     if (field.type === 'bool') return unit() < 0.5
     if (field.type === 'uint32') return pick([0, 1, 127, 128, 65_536, 2 ** 32 - 1])
+    if (field.type.endsWith('int32')) return pick([0, 1, -1, 300, 2 ** 31 - 1, -(2 ** 31)])
     if (field.type === 'double') return pick([0, 0.05, -1.5, 1e300, Infinity])
-    if (field.type === 'sfixed64') return pick(signed)
+    if (field.type === 'sfixed64' || field.type === 'int64') return pick(signed)
     return pick([...longs, ...widest])
   }
   const several = (field: protobuf.Field) => Array.from({ length: Math.floor(unit() * 4) }, () => one(field))
   const message: Record<string, unknown> = {}
   const chosen = new Map(type.oneofsArray.map((oneof) => [oneof, pick(oneof.fieldsArray)]))
-  for (const field of type.fieldsArray) {
+  // An explanation may hold further ones.
+  for (const field of depth < 8 ? type.fieldsArray : []) {
     if (unit() < 0.2 || (field.partOf && chosen.get(field.partOf) !== field)) continue
     if (field instanceof protobuf.MapField)
       message[field.name] = Object.fromEntries([[pick(texts.slice(0, 6)), one(field)]])
@@ -48,12 +49,20 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
 
 const root = protobuf.Root.fromJSON(structuredClone(descriptor) as protobuf.INamespace).resolveAll()
 
-test.each(Object.entries(listDecoders))('the decoder of %s reads what protobufjs wrote', (name, decode) => {
-  const theirs = definition[`keeper.v1.${name}`] as unknown as MessageTypeDefinition<object, object>
-  for (let seed = 1; seed <= 100; seed++) {
-    const bytes = theirs.serialize(anyMessage(root.lookupType(`keeper.v1.${name}`), random(seed)))
-    expect(decode(bytes)).toEqual(theirs.deserialize(bytes))
-  }
+test.each(Object.entries(services))('the methods of %s read and write as those of protobufjs', (_, service) => {
+  const name = Object.values(service)[0].path.split('/')[1]
+  for (const [method, ours] of Object.entries(service))
+    for (const side of ['request', 'response']) {
+      const theirs = definition[name][method]
+      const [write, read] = [`${side}Serialize`, `${side}Deserialize`]
+      const type = root.lookupType(root.lookupService(name).methods[method][`${side}Type`])
+      for (let seed = 1; seed <= 30; seed++) {
+        const message = anyMessage(type, random(seed * 7_919))
+        const bytes = theirs[write](message)
+        expect(ours[read](bytes), ours.path).toEqual(theirs[read](bytes))
+        expect(theirs[read](ours[write](message)), ours.path).toEqual(theirs[read](bytes))
+      }
+    }
 })
 
 describe.each([

@@ -1,6 +1,8 @@
 import { fromJSON, type PackageDefinition } from '@grpc/proto-loader'
-import { messageForm, once, partsOf } from './descriptor-parts.js'
+import { once, partsOf } from './descriptor-parts.js'
 import { descriptor } from './gen/descriptor.js'
+
+const messageForm = { longs: String, enums: String, bytes: Buffer, defaults: true, oneofs: true }
 
 const whole = once(() => fromJSON(structuredClone(descriptor) as Parameters<typeof fromJSON>[0], messageForm))
 

@@ -1,11 +1,10 @@
-/** The parts of the generated descriptor, and the form of the messages that are read with them. */
+/** The parts of the generated descriptor. */
 
 import { descriptor } from './gen/descriptor.js'
 
 /** A package, service, message or enum of the descriptor. */
 export interface DescriptorNode {
   readonly nested?: Readonly<Record<string, DescriptorNode>>
-  readonly fields?: Readonly<Record<string, { readonly type: string }>>
   readonly methods?: Readonly<Record<string, Signature>>
 }
 
@@ -15,8 +14,6 @@ export interface Signature {
   readonly requestStream?: boolean
   readonly responseStream?: boolean
 }
-
-export const messageForm = { longs: String, enums: String, bytes: Buffer, defaults: true, oneofs: true }
 
 /** The services, messages and enums of a package, by their short names. */
 export const partsOf = (packageName: string): Readonly<Record<string, DescriptorNode>> =>

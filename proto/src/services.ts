@@ -1,61 +1,25 @@
-/**
- * The service definitions for grpc-js. Each message type is loaded at its first use, and without proto-loader, because
- * loading all types, or its descriptors of them, would take half the CPU time of a CLI command.
- */
+/** The service definitions for grpc-js. They use the generated codecs, because protobufjs compiles its own at each start. */
 
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
-import protobuf from 'protobufjs/light.js'
-import { type DescriptorNode, messageForm, once, partsOf } from './descriptor-parts.js'
-import { listDecoders } from './gen/list-decoders.js'
-
-const typesIn = ({ fields = {}, nested = {} }: DescriptorNode): string[] => [
-  ...Object.values(fields).map(({ type }) => type.replace(/\..*/, '')),
-  ...Object.values(nested).flatMap(typesIn),
-]
-
-/** Loads one message type with only the types that it needs. */
-function loadType(packageName: string, typeName: string): protobuf.Type {
-  const parts = partsOf(packageName)
-  const needed = new Set([typeName])
-  const nested: Record<string, DescriptorNode> = {}
-  // The loop also visits the names that it adds, so it finds indirect dependencies too.
-  for (const name of needed) {
-    const part = parts[name]
-    if (!part) continue
-    nested[name] = part
-    for (const type of typesIn(part)) needed.add(type)
-  }
-  return protobuf.Root.fromJSON({ nested } as protobuf.INamespace).lookupType(typeName)
-}
-
-interface MessageCodec {
-  encode(value: object): Buffer
-  decode(bytes: Buffer): object
-}
-
-function codecOf(packageName: string, typeName: string): MessageCodec {
-  const type = once(() => loadType(packageName, typeName))
-  return {
-    encode: (value) => type().encode(type().fromObject(value)).finish() as Buffer,
-    decode: listDecoders[typeName] ?? ((bytes) => type().toObject(type().decode(bytes), messageForm)),
-  }
-}
+import { once, partsOf } from './descriptor-parts.js'
+import { messageCodecs } from './gen/codecs.js'
+import { decode, encode, type MessageCodec } from './wire-codec.js'
 
 function service(packageName: string, name: string): ServiceDefinition {
   const methods = Object.entries(partsOf(packageName)[name]?.methods ?? {}).map(([method, signature]) => {
-    const request = codecOf(packageName, signature.requestType)
-    const response = codecOf(packageName, signature.responseType)
-    const lazy: MethodDefinition<object, object> = {
+    const request = messageCodecs[signature.requestType] as MessageCodec
+    const response = messageCodecs[signature.responseType] as MessageCodec
+    const definition: MethodDefinition<object, object> = {
       path: `/${packageName}.${name}/${method}`,
       originalName: method.replace(/^./, (first) => first.toLowerCase()),
       requestStream: signature.requestStream ?? false,
       responseStream: signature.responseStream ?? false,
-      requestSerialize: request.encode,
-      requestDeserialize: request.decode,
-      responseSerialize: response.encode,
-      responseDeserialize: response.decode,
+      requestSerialize: (value) => encode(request.write, value, 'truncated'),
+      requestDeserialize: (bytes) => decode(request.read, bytes),
+      responseSerialize: (value) => encode(response.write, value, 'truncated'),
+      responseDeserialize: (bytes) => decode(response.read, bytes),
     }
-    return [method, lazy]
+    return [method, definition]
   })
   return Object.fromEntries(methods)
 }

@@ -1,7 +1,7 @@
 /** Helpers for the generated codecs. */
 
 import { WireReader } from './wire-reader.js'
-import { WireWriter } from './wire-writer.js'
+import { type Numbers, WireWriter } from './wire-writer.js'
 
 /** The writable form of a message's list or map, which the decoder fills. */
 export type Mutable<T> = T extends readonly (infer Item)[] ? Item[] : { -readonly [Key in keyof T]: T[Key] }
@@ -11,8 +11,18 @@ export const noBytes: Buffer = Buffer.alloc(0)
 /** All codecs share one writer, because encoding is synchronous. */
 const writer = new WireWriter()
 
-export function encode<Message>(write: (writer: WireWriter, message: Message) => void, message: Message): Buffer {
+export interface MessageCodec {
+  write(writer: WireWriter, message: object): void
+  read(reader: WireReader, end: number): object
+}
+
+export function encode<Message>(
+  write: (writer: WireWriter, message: Message) => void,
+  message: Message,
+  numbers: Numbers = 'exact',
+): Buffer {
   try {
+    writer.numbers = numbers
     write(writer, message)
     return writer.finish()
   } catch (thrown) {
@@ -67,7 +77,7 @@ function setEntry<Value>(into: Record<string, Value>, key: string, value: Value)
   else Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
-export function readPacked(reader: WireReader, end: number, into: number[]): void {
-  while (reader.at < end) into.push(reader.varint())
+export function readPacked<Item>(reader: WireReader, end: number, into: Item[], read: () => Item): void {
+  while (reader.at < end) into.push(read())
   reader.close(end)
 }

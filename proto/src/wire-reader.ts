@@ -73,6 +73,15 @@ export class WireReader {
     throw new RangeError('a number of more than 64 bits')
   }
 
+  int64(): string {
+    return BigInt.asIntN(64, BigInt(this.uint64())).toString()
+  }
+
+  sint32(): number {
+    const zigzag = this.varint()
+    return (zigzag >>> 1) ^ -(zigzag & 1)
+  }
+
   fixed64(): string {
     const at = this.#forward(8)
     return this.#zero(at) ? '0' : this.#buffer.readBigUInt64LE(at).toString()

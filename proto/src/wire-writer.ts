@@ -1,6 +1,9 @@
 /** The input for a 64-bit field. A number must be a safe integer, and a string must be decimal. */
 export type Long = string | number | bigint | { toString(): string }
 
+/** What happens to a number that is no safe unsigned integer: it throws, or becomes the next such one towards 0. */
+export type Numbers = 'exact' | 'truncated'
+
 /** The size of the reused buffer. A larger buffer is returned with its message, and not reused. */
 const SCRATCH_BYTES = 64 * 1024
 /** The most bytes that a varint takes. */
@@ -15,6 +18,7 @@ const U32 = 2 ** 32
  * Generated code writes fields from the last to the first, so that bytes come out in the order of field numbers.
  */
 export class WireWriter {
+  numbers: Numbers = 'exact'
   #buffer = Buffer.allocUnsafeSlow(SCRATCH_BYTES)
   /** The offset of the first written byte. It moves towards 0. */
   #at = SCRATCH_BYTES
@@ -82,9 +86,20 @@ export class WireWriter {
       this.varint(number)
       return true
     }
-    if (typeof value === 'number') throw new RangeError(`not a safe unsigned integer: ${value}`)
-    this.#varint64(BigInt.asUintN(64, BigInt(value.toString())))
-    return true
+    if (typeof value !== 'number') return this.int64(value)
+    if (this.numbers === 'exact') throw new RangeError(`not a safe unsigned integer: ${value}`)
+    return value > 0 && this.uint64(Math.min(Math.trunc(value), Number.MAX_SAFE_INTEGER))
+  }
+
+  /** Also for `int32`. Writes nothing and returns false for 0. */
+  int64(value: Long): boolean {
+    const exact = BigInt.asUintN(64, BigInt(value.toString()))
+    if (exact !== 0n) this.#varint64(exact)
+    return exact !== 0n
+  }
+
+  sint32(value: number): void {
+    this.varint(((value << 1) ^ (value >> 31)) >>> 0)
   }
 
   #varint64(value: bigint): void {
