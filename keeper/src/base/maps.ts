@@ -7,6 +7,9 @@ interface Keyed<Key, Value> {
 
 /** The key's value. A missing one is made and added first. As `getOrInsertComputed` of maps, which Node 24 lacks. */
 export function getOrInsert<Key, Value>(map: Keyed<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
-  if (!map.has(key)) map.set(key, make())
-  return map.get(key) as Value
+  const known = map.get(key)
+  if (known !== undefined || map.has(key)) return known as Value
+  const made = make()
+  map.set(key, made)
+  return made
 }

@@ -61,6 +61,15 @@ export function readRecord<K extends RecordKind>(
   return stored as Stored<RecordTypes[K]> | undefined
 }
 
+/** Within `inOnePass`: reads all records of these kinds at once, which is cheaper than looking for each. */
+export function readAhead(store: StoreReader, ...kinds: RecordKind[]): void {
+  if (pass?.store !== store) return
+  for (const kind of kinds) {
+    const all = readRecords(store, DEFAULT_NAMESPACE, kind)
+    pass.records.set(kind, new Map(all.map(({ path, record, kv }) => [path, { record, modRevision: kv.modRevision }])))
+  }
+}
+
 function readStored<K extends RecordKind>(
   store: StoreReader,
   namespace: string,

@@ -208,36 +208,56 @@ function loadCell(live: ProcessView__Output): string | undefined {
   return load === undefined ? undefined : `${Math.round(load * 100)} %`
 }
 
-/** Heading and cell of each column. */
-function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWide = false): [string, string][] {
-  const { name, role, session, live, used, placed } = row
-  const usage = usageOf(row)
-  const values = metrics.length > 0 ? metricsOf(row) : {}
+type Column = readonly [heading: string, cell: (row: Row) => string | number | undefined]
+
+const pidOf = ({ placed, live, session }: Row): number | undefined => placed?.pid || live?.pid || session?.identity?.pid
+
+function upOf({ placed, live, session }: Row, nowMs: number): string | undefined {
   const sinceMs = placed?.pid ? placed.sinceMs : (live?.startedMs ?? session?.startedUnixMs)
-  const cells = {
-    INSTANCE: name,
-    ROLE: role,
-    STATE: live ? stateCell(live) : (placed?.state ?? (session && 'fenced')),
-    SLOT: live && slotCell(live),
-    HEALTH: row.health?.state,
-    LOAD: live && loadCell(live),
-    CPU: usage && percentOf(usage.cpu),
-    MEMORY: usage && megabytesOf(usage.rssBytes),
-    LAG: used && hasLag(used) ? (used.lagUs < 50 ? '<0.1 ms' : lagOf(used.lagUs)) : undefined,
-    STALL: used?.stallUs ? lagOf(used.stallUs) : undefined,
-    ...Object.fromEntries(metrics.map((metric) => [metric, rounded(values[metric])])),
-    VERSION: used?.version || placed?.version || undefined,
-    HOST: hostOf(row) || undefined,
-    ...(hasAgents && { PID: placed?.pid || undefined, FDS: placed?.usage?.descriptors, RESTARTS: placed?.restarts }),
-    UP: sinceMs && ago(Number(sinceMs), Date.now()).replace(' ago', ''),
-    CURRENT: session && `${session.configsCurrent}/${session.configs}`,
-    ...(isWide && {
-      PID: placed?.pid || live?.pid || session?.identity?.pid || undefined,
-      LABELS: labelText(live?.labels ?? placed?.labels ?? session?.identity?.labels ?? {}) || undefined,
-    }),
-    'WHY NOT': whyNot(row),
+  return sinceMs && ago(Number(sinceMs), nowMs).replace(' ago', '')
+}
+
+const ofUsage =
+  (cell: (usage: NonNullable<ReturnType<typeof usageOf>>) => string): Column[1] =>
+  (row) => {
+    const usage = usageOf(row)
+    return usage && cell(usage)
   }
-  return Object.entries(cells).map(([heading, cell]) => [heading, String(cell ?? '-')])
+
+function columnsOf(hasAgents: boolean, metrics: readonly string[], isWide: boolean): Column[] {
+  const nowMs = Date.now()
+  const pid: Column = ['PID', (row) => (isWide ? pidOf(row) : row.placed?.pid) || undefined]
+  const ofAgents: Column[] = [
+    pid,
+    ['FDS', ({ placed }) => placed?.usage?.descriptors],
+    ['RESTARTS', ({ placed }) => placed?.restarts],
+  ]
+  const labels: Column = [
+    'LABELS',
+    ({ live, placed, session }) =>
+      labelText(live?.labels ?? placed?.labels ?? session?.identity?.labels ?? {}) || undefined,
+  ]
+  const wide = hasAgents ? [labels] : [pid, labels]
+  return [
+    ['INSTANCE', ({ name }) => name],
+    ['ROLE', ({ role }) => role],
+    ['STATE', ({ live, placed, session }) => (live ? stateCell(live) : (placed?.state ?? (session && 'fenced')))],
+    ['SLOT', ({ live }) => live && slotCell(live)],
+    ['HEALTH', ({ health }) => health?.state],
+    ['LOAD', ({ live }) => live && loadCell(live)],
+    ['CPU', ofUsage(({ cpu }) => percentOf(cpu))],
+    ['MEMORY', ofUsage(({ rssBytes }) => megabytesOf(rssBytes))],
+    ['LAG', ({ used }) => (used && hasLag(used) ? (used.lagUs < 50 ? '<0.1 ms' : lagOf(used.lagUs)) : undefined)],
+    ['STALL', ({ used }) => (used?.stallUs ? lagOf(used.stallUs) : undefined)],
+    ...metrics.map((metric): Column => [metric, (row) => rounded(metricsOf(row)[metric])]),
+    ['VERSION', ({ used, placed }) => used?.version || placed?.version || undefined],
+    ['HOST', (row) => hostOf(row) || undefined],
+    ...(hasAgents ? ofAgents : []),
+    ['UP', (row) => upOf(row, nowMs)],
+    ['CURRENT', ({ session }) => session && `${session.configsCurrent}/${session.configs}`],
+    ...(isWide ? wide : []),
+    ['WHY NOT', whyNot],
+  ]
 }
 
 const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
@@ -257,9 +277,9 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
     ? named.filter((metric) => metric !== 'load' && metric !== 'errors')
     : []
   const metrics = [...named.filter((metric) => metric === 'errors'), ...own.slice(0, METRICS_SHOWN)]
-  const lines = rows.map((row) => cellsOf(row, hasAgents, metrics, isWide))
-  const head = lines[0]?.map(([heading]) => heading) ?? []
-  output.table({ head, rows: lines.map((line) => line.map(([, cell]) => cell)), empty })
+  const columns = columnsOf(hasAgents, metrics, isWide)
+  const cellsOf = (row: Row): string[] => columns.map((column) => String(column[1](row) ?? '-'))
+  output.table({ head: columns.map(([heading]) => heading), rows: rows.map(cellsOf), empty })
 }
 
 /** Prints the result of `keeper discover`. */

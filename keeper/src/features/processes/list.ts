@@ -8,11 +8,12 @@ import type {
   ProcessList,
   ProcessView,
 } from '@keeper/proto'
+import { getOrInsert } from '../../base/maps.js'
 import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
-import { hasRecord, inOnePass } from '../../model/read.js'
+import { hasRecord, inOnePass, readAhead } from '../../model/read.js'
 import { type FinalStateRecord, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { parseSelector, selects } from '../../model/selector.js'
@@ -75,6 +76,7 @@ export async function listProcesses(
   const rows = gathered.rows.map((row) => readableBy(rights, row))
   const unreachable = withSessions(rows, gathered.silent)
   const entries = (): ProcessEntry[] => {
+    if (target === '') readAhead(member.store, 'instance', 'life')
     const loads = new Map(rows.flatMap(({ path, details }) => (details ? [[path, details.load]] : [])))
     const lifecycles = context.lifecycles(target)
     for (const life of lifecycles) life.load = loads.get(`${life.role}/${life.name}`) ?? 0
@@ -132,6 +134,7 @@ function withStatus(
 /** The sessions from all members, followed by the fenced processes: those that a newer process replaced. */
 function sessionViews(context: ListContext, rows: readonly LiveRow[], target: string): InstanceView[] {
   const selector = target === '' ? undefined : parseSelector(target)
+  const names = new Map<number, string>()
   const live = rows.flatMap(({ details, connected, member, silentMs = 0 }): InstanceView[] => {
     if (!details) return []
     const { identity, sessionId, startedUnixMs, lagMs, configs, configsCurrent } = details
@@ -142,7 +145,7 @@ function sessionViews(context: ListContext, rows: readonly LiveRow[], target: st
         identity: { ...identity, pid },
         sessionId,
         connected,
-        member: context.hub.nameOf(member),
+        member: getOrInsert(names, member, () => context.hub.nameOf(member)),
         startedUnixMs,
         ...seen,
       },
