@@ -74,6 +74,8 @@ export class Watches implements Reconciler {
   #pauseMs: number = limits.rolloutCheckMs
   /** When the next round is due. A change gets one pause to arrive, so that no look slows its push. */
   #dueAt: number | undefined
+  /** Only one change may put a round off, or a series of them would never be judged. */
+  #isPutOff = false
 
   constructor(options: WatchesOptions, scope: Scope) {
     const { store } = options.member
@@ -112,11 +114,15 @@ export class Watches implements Reconciler {
     for (const [path, revision] of this.#traced) if (revision < since) this.#traced.delete(path)
     if (this.#open.size === 0) {
       this.#dueAt = undefined
+      this.#isPutOff = false
       return undefined
     }
     const now = clock.monotonic()
-    this.#dueAt ??= now + this.#pauseMs
+    const hasNew = !this.#isPutOff && this.#open.values().some(({ seen }) => !seen)
+    if (hasNew || this.#dueAt === undefined) this.#dueAt = now + this.#pauseMs
+    this.#isPutOff ||= hasNew
     if (now < this.#dueAt) return this.#dueAt - now
+    this.#isPutOff = false
     const due = this.#due(now)
     if (due.length > 0) await this.#judge(due, await this.#gather(since, now))
     this.#dueAt = clock.monotonic() + this.#pauseMs
@@ -163,8 +169,8 @@ export class Watches implements Reconciler {
 
   async #judge(due: readonly Open[], round: Round): Promise<void> {
     const news = new Map<Watched, VerdictNews>()
-    const count = Math.ceil(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
-    for (const { watched, seen } of due.slice(0, count)) {
+    const count = Math.floor(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
+    for (const { watched, seen } of due.slice(0, Math.max(1, count))) {
       // A take-back may have closed it.
       if (!seen || !this.#open.has(watched.revision)) continue
       seen.lastAt = round.now
