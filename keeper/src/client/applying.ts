@@ -25,15 +25,17 @@ export interface DirectoryOptions {
 }
 
 /** The fields of the header that describe a directory, without those of `sourceHeader`. */
-export const directoryHeader = async (dir: string, options: DirectoryOptions, notify: Notify): Promise<ApplyHeader> =>
-  exact<ApplyHeader>()({
-    author: await authorOf(dir),
+export async function directoryHeader(dir: string, options: DirectoryOptions, notify: Notify): Promise<ApplyHeader> {
+  const origin = await originOf(dir, notify)
+  return exact<ApplyHeader>()({
+    ...origin,
+    author: origin.author ?? (await authorOf(dir)),
     takeover: options.takeover ?? false,
     releaseCorrected: true,
     now: options.now ?? false,
     refuseTypeChanges: !options.acceptTypes,
-    ...(await originOf(dir, notify)),
   })
+}
 
 /** Sends the apply, and answers the keeper's question about the git history of `dir`. Returns the answered header too. */
 export const applyAnswering = (
