@@ -22,7 +22,6 @@ import {
   META,
   TableLoader,
   type Tables,
-  tableBytes,
   tablesFlushed,
   takeTables,
 } from './tables.js'
@@ -78,10 +77,13 @@ export class State {
   clusterVersion: number
   readonly #hash: StateHash
   readonly #tables: Tables
+  /** The same as a list, because each write and heartbeat asks for their size. */
+  readonly #tableList: readonly Tables[keyof Tables][]
 
   private constructor({ reader, tables, hash, journal }: Shared, meta: Meta) {
     this.#hash = hash
     this.#tables = tables
+    this.#tableList = Object.values(tables)
     this.journal = journal
     this.blobs = new Blobs(this.#tables)
     this.dedup = new Dedup(this.#tables)
@@ -140,7 +142,7 @@ export class State {
   }
 
   bytes(): number {
-    return tableBytes(this.#tables) + this.user.meter.bytes + this.system.meter.bytes
+    return this.#tableList.reduce((sum, { bytes }) => sum + bytes, this.user.meter.bytes + this.system.meter.bytes)
   }
 
   dirtyBytes(): number {

@@ -76,9 +76,6 @@ export function tablesFlushed(tables: Tables): void {
   for (const name of names) tables[name].flushed()
 }
 
-/** Logical bytes of all tables. */
-export const tableBytes = (tables: Tables): number => names.reduce((sum, name) => sum + tables[name].bytes, 0)
-
 /** Approximately how many bytes of the tables the next flush writes. */
 export const dirtyBytes = (tables: Tables): number => names.reduce((sum, name) => sum + tables[name].dirtyBytes, 0)
 

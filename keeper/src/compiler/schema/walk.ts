@@ -42,11 +42,11 @@ export function schemasAt(root: Json, value: Json, pointer: string): Schemas {
 }
 
 /** The schemas of the member or item `key`, given those of its container. */
-export const schemasBelow = (root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas =>
-  withBranches(
-    root,
-    schemas.flatMap((one) => ownSchemasBelow(one, container, key)),
-  )
+export function schemasBelow(root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas {
+  const all: JsonObject[] = []
+  for (const one of schemas) for (const own of ownSchemasBelow(one, container, key)) addWithBranches(all, root, own)
+  return all
+}
 
 /** As `schemasBelow`, for one schema and without references and branches. */
 export const ownSchemasBelow = (schema: JsonObject, container: Json | undefined, key: string): (Json | undefined)[] =>
@@ -75,16 +75,18 @@ function ofMember(
 /** The schemas with the targets of their `$ref` and all their branches, each once. */
 export function withBranches(root: Json, schemas: readonly (Json | undefined)[]): Schemas {
   const all: JsonObject[] = []
-  const add = (schema: Json | undefined): void => {
-    if (!isObject(schema) || all.includes(schema)) return
-    all.push(schema)
-    const { allOf, anyOf, oneOf } = schema
-    add(targetOf(root, schema))
-    for (const branches of [allOf, anyOf, oneOf]) itemsOf(branches).forEach(add)
-    for (const branch of [schema.if, schema.then, schema.else]) add(branch)
-  }
-  schemas.forEach(add)
+  for (const schema of schemas) addWithBranches(all, root, schema)
   return all
+}
+
+function addWithBranches(all: JsonObject[], root: Json, schema: Json | undefined): void {
+  if (!isObject(schema) || all.includes(schema)) return
+  all.push(schema)
+  addWithBranches(all, root, targetOf(root, schema))
+  const { allOf, anyOf, oneOf, if: condition, then, else: otherwise } = schema
+  if (!(allOf || anyOf || oneOf || condition || then || otherwise)) return
+  for (const branch of [...itemsOf(allOf), ...itemsOf(anyOf), ...itemsOf(oneOf), condition, then, otherwise])
+    addWithBranches(all, root, branch)
 }
 
 function decode(ref: string): string {
