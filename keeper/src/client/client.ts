@@ -1,7 +1,5 @@
 import * as grpc from '@grpc/grpc-js'
 import {
-  type ChannelSecurity,
-  channelSecurity,
   type Exact,
   type MethodOf,
   type RequestOf,
@@ -14,11 +12,13 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { invalidArgument, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
+import { getOrInsert } from '../base/maps.js'
 import { versionNumber } from '../base/version.js'
-import { growingWindows } from './growing-windows.js'
+import { isReady, openChannel } from './channel.js'
 import { fromGrpcError } from './grpc-errors.js'
 import { oldKeeperError, requireRelease, unknownOptionError } from './release-check.js'
 import { isKeeperFailure, newRequestId, withRetries } from './retry.js'
+import { type ResponseStream, type StreamCall, wrapStream } from './streams.js'
 
 /** The metadata key of the request id. It must match session/grpc/calls.ts. */
 const REQUEST_ID = 'keeper-request-id'
@@ -28,18 +28,6 @@ const OWN_RELEASE = { 'keeper-release': versionNumber }
 
 /** The usual first calls of commands. They change nothing, so they need not wait for the check of the release. */
 const reads: ReadonlySet<string> = new Set(['Status', 'List', 'Get', 'History', 'Ledger', 'Pending', 'Hosts', 'Range'])
-
-/** The response stream of a call. */
-export interface ResponseStream<Response> extends AsyncIterable<Response> {
-  cancel(): void
-}
-
-export interface StreamCall<Request, Response> extends ResponseStream<Response> {
-  write<Given extends Request>(request: Exact<Given, Request>): Promise<void>
-  end(): void
-  /** The keeper's release, if the client has asked for it, and it is 0.15.0 or later. */
-  readonly release?: string | undefined
-}
 
 /** What a client may ask endpoints before it admits one. */
 export interface Questions {
@@ -354,15 +342,6 @@ export class KeeperClient {
     }
   }
 
-  #security(endpoint: string): ChannelSecurity {
-    try {
-      return channelSecurity(endpoint, this.#options.tls)
-    } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause)
-      throw new KeeperError('E_INVALID_ARGUMENT', `--cacert, --cert, --key: ${reason}`, {}, { cause })
-    }
-  }
-
   /** Finds out whether TLS is the reason, because gRPC reports an untrusted certificate as a missing keeper. */
   async #withTlsDiagnosis(error: KeeperError, endpoint: string): Promise<KeeperError> {
     if (error.code !== 'E_CONNECTION') return error
@@ -371,32 +350,7 @@ export class KeeperClient {
   }
 
   #client(endpoint: string): grpc.Client {
-    const known = this.#clients.get(endpoint)
-    if (known) return known
-    const { credentials, options } = this.#security(endpoint)
-    const client = new grpc.Client(endpoint, credentials, {
-      ...options,
-      ...growingWindows(),
-      'grpc.max_receive_message_length': limits.treeBytesMax,
-      'grpc.enable_http_proxy': 0,
-      // A new client must not inherit the backoff of an earlier one in this process.
-      'grpc.use_local_subchannel_pool': 1,
-      'grpc.initial_reconnect_backoff_ms': 100,
-      'grpc.max_reconnect_backoff_ms': 1_000,
-    })
-    this.#clients.set(endpoint, client)
-    return client
-  }
-}
-
-/** True if the channel connects before the deadline. False as soon as the first attempt fails. */
-async function isReady(channel: ReturnType<grpc.Client['getChannel']>, deadline: number): Promise<boolean> {
-  for (;;) {
-    const state = channel.getConnectivityState(true)
-    if (state === grpc.connectivityState.READY) return true
-    if (state === grpc.connectivityState.TRANSIENT_FAILURE) return false
-    const late = await new Promise<Error | undefined>((done) => channel.watchConnectivityState(state, deadline, done))
-    if (late) return false
+    return getOrInsert(this.#clients, endpoint, () => openChannel(endpoint, this.#options.tls))
   }
 }
 
@@ -409,35 +363,4 @@ const methodDefinition = (service: ServiceName, method: string) => {
   const definition = services[service][method]
   if (!definition) throw new KeeperError('E_INTERNAL', `no method ${service}.${method}`)
   return definition
-}
-
-function wrapStream<Request, Response>(
-  call: AsyncIterable<Response> & { cancel(): void; getPeer(): string },
-  onError: (error: KeeperError) => void,
-): StreamCall<Request, Response> {
-  const duplex = call as grpc.ClientDuplexStream<Request, Response>
-  let isCancelled = false
-  return {
-    write: (request) =>
-      new Promise((resolve, reject) =>
-        duplex.write(request, (error?: Error | null) =>
-          error ? reject(fromGrpcError(error as grpc.ServiceError, call.getPeer())) : resolve(),
-        ),
-      ),
-    end: () => duplex.end(),
-    cancel: () => {
-      isCancelled = true
-      call.cancel()
-    },
-    async *[Symbol.asyncIterator]() {
-      try {
-        yield* call
-      } catch (error) {
-        if (isCancelled) return
-        const typed = fromGrpcError(error as grpc.ServiceError, call.getPeer())
-        onError(typed)
-        throw typed
-      }
-    },
-  }
 }

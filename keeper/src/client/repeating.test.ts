@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
-import type { StreamCall } from './client.js'
 import type { Client } from './lazy-client.js'
 import { followStream } from './repeating.js'
 import { withRetries } from './retry.js'
+import type { StreamCall } from './streams.js'
 
 const failure = (code: ErrorCode) => new KeeperError(code, 'gone')
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
-import type { StreamCall } from './client.js'
 import type { Client } from './lazy-client.js'
 import { sendTree } from './send-tree.js'
+import type { StreamCall } from './streams.js'
 
 const tree = { files: [], problems: [] }
 const failure = (code: ErrorCode) => new KeeperError(code, 'no keeper answers at a:7400')

@@ -2,8 +2,8 @@ import type { ApplyHeader, ApplyRequest, Exact, LackingParts__Output, Sendable }
 import { limits } from '../base/limits.js'
 import { hashOfPart, partsOf } from '../compiler/source/tree-parts.js'
 import type { SourceFile, SourceTree } from '../compiler/types.js'
-import type { StreamCall } from './client.js'
 import { newRequestId, withRetries } from './retry.js'
+import type { StreamCall } from './streams.js'
 import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
 

@@ -1,6 +1,6 @@
 import { addAbortListener } from 'node:events'
 import { KeeperError } from '../base/errors.js'
-import type { ResponseStream } from './client.js'
+import type { ResponseStream } from './streams.js'
 
 /** The responses of a call, which ends when their reader does. A signal ends it at once, with E_INTERRUPTED and `message`. */
 export async function* untilStopped<Response>(

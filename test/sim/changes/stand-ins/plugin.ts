@@ -40,7 +40,7 @@ const packages: Readonly<Record<string, string>> = {
   '@keeper/agent/programs': join(root, 'agent/src/programs.ts'),
 }
 
-const GRPC_CLIENT = join(root, 'keeper/src/client/client.ts')
+const grpcClient = ['client.ts', 'channel.ts'].map((file) => join(root, 'keeper/src/client', file))
 const usedCommands = /\/(?:apply|secret|exec|control)\.js$/
 
 function replaced(file: string, source: string, name: string): string {
@@ -59,7 +59,7 @@ export const standIns = (edited: ReadonlyMap<string, string> = new Map()): Plugi
     )
     onResolve({ filter: /^[@a-z]/ }, ({ path, importer, kind }) => {
       if (packages[path]) return { path: packages[path] }
-      if (importer === GRPC_CLIENT && ['@grpc/grpc-js', '@keeper/proto'].includes(path))
+      if (grpcClient.includes(importer) && ['@grpc/grpc-js', '@keeper/proto'].includes(path))
         return { path: join(here, 'grpc.ts') }
       // Node would load it in real time, while virtual time runs on.
       return kind === 'dynamic-import' && path.startsWith('@keeper/proto') ? { path, namespace: 'loaded' } : undefined
