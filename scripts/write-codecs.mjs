@@ -87,7 +87,9 @@ function writeField(field) {
   if (!scalar) throw new Error(`${field.fullName}: ${field.type} is not supported`)
   if (scalar.long && !field.partOf)
     return `  if (${value} != null && writer.${scalar.long}(${value})) ${writeTag(field, scalar.type)}`
-  const there = field.partOf ? `${value} != null` : scalar.type === 2 ? `${value}?.length` : value
+  // NaN is falsy, but no zero.
+  const isNotZero = field.type === 'double' ? `${value} != null && ${value} !== 0` : value
+  const there = field.partOf ? `${value} != null` : scalar.type === 2 ? `${value}?.length` : isNotZero
   return `  if (${there}) {\n${one(value, '    ')}\n  }`
 }
 

@@ -30,7 +30,7 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
     if (field.type === 'bool') return unit() < 0.5
     if (field.type === 'uint32') return pick([0, 1, 127, 128, 65_536, 2 ** 32 - 1])
     if (field.type.endsWith('int32')) return pick([0, 1, -1, 300, 2 ** 31 - 1, -(2 ** 31)])
-    if (field.type === 'double') return pick([0, 0.05, -1.5, 1e300, Infinity])
+    if (field.type === 'double') return pick([0, 0.05, -1.5, 1e300, Infinity, Number.NaN])
     if (field.type === 'sfixed64' || field.type === 'int64') return pick(signed)
     return pick([...longs, ...widest])
   }

@@ -2453,7 +2453,7 @@ function writeAgentUsage(writer: WireWriter, message: AgentUsage): void {
     writer.byte(24)
   }
   if (message.rssBytes != null && writer.uint64(message.rssBytes)) writer.byte(16)
-  if (message.cores) {
+  if (message.cores != null && message.cores !== 0) {
     writer.double(message.cores)
     writer.byte(9)
   }
@@ -2656,7 +2656,7 @@ function writeApplyHeader(writer: WireWriter, message: ApplyHeader): void {
     writer.string(message.place)
     writer.varint(330)
   }
-  if (message.maxAffected) {
+  if (message.maxAffected != null && message.maxAffected !== 0) {
     writer.double(message.maxAffected)
     writer.varint(321)
   }
@@ -2691,7 +2691,7 @@ function writeApplyHeader(writer: WireWriter, message: ApplyHeader): void {
     writer.varint(message.waitTimeoutMs >>> 0)
     writer.byte(80)
   }
-  if (message.waitShare) {
+  if (message.waitShare != null && message.waitShare !== 0) {
     writer.double(message.waitShare)
     writer.byte(73)
   }
@@ -3245,11 +3245,11 @@ function readCallBatch(reader: WireReader, end: number): CallBatch__Output {
 }
 
 function writeCanaryProfiles(writer: WireWriter, message: CanaryProfiles): void {
-  if (message.costWithout) {
+  if (message.costWithout != null && message.costWithout !== 0) {
     writer.double(message.costWithout)
     writer.byte(65)
   }
-  if (message.cost) {
+  if (message.cost != null && message.cost !== 0) {
     writer.double(message.cost)
     writer.byte(57)
   }
@@ -3940,7 +3940,7 @@ function writeChosenInstance(writer: WireWriter, message: ChosenInstance): void 
     writer.varint(writer.size - before)
     writer.byte(58)
   }
-  if (message.load) {
+  if (message.load != null && message.load !== 0) {
     writer.double(message.load)
     writer.byte(49)
   }
@@ -5750,7 +5750,7 @@ function readDiscoverRequest(reader: WireReader, end: number): DiscoverRequest__
 }
 
 function writeEditHeader(writer: WireWriter, message: EditHeader): void {
-  if (message.maxAffected) {
+  if (message.maxAffected != null && message.maxAffected !== 0) {
     writer.double(message.maxAffected)
     writer.byte(65)
   }
@@ -6597,7 +6597,7 @@ function writeFollowRequest(writer: WireWriter, message: FollowRequest): void {
     writer.varint(message.count >>> 0)
     writer.byte(40)
   }
-  if (message.share) {
+  if (message.share != null && message.share !== 0) {
     writer.double(message.share)
     writer.byte(33)
   }
@@ -6932,7 +6932,7 @@ function writeGuardedRollbackRequest(writer: WireWriter, message: GuardedRollbac
     writer.byte(message.dryRun ? 1 : 0)
     writer.byte(24)
   }
-  if (message.maxAffected) {
+  if (message.maxAffected != null && message.maxAffected !== 0) {
     writer.double(message.maxAffected)
     writer.byte(17)
   }
@@ -6966,7 +6966,7 @@ function writeGuardedUndoRequest(writer: WireWriter, message: GuardedUndoRequest
     writer.byte(message.dryRun ? 1 : 0)
     writer.byte(24)
   }
-  if (message.maxAffected) {
+  if (message.maxAffected != null && message.maxAffected !== 0) {
     writer.double(message.maxAffected)
     writer.byte(17)
   }
@@ -7727,11 +7727,11 @@ function readHistogram(reader: WireReader, end: number): Histogram__Output {
 }
 
 function writeHistogramBucket(writer: WireWriter, message: HistogramBucket): void {
-  if (message.count) {
+  if (message.count != null && message.count !== 0) {
     writer.double(message.count)
     writer.byte(17)
   }
-  if (message.upperBound) {
+  if (message.upperBound != null && message.upperBound !== 0) {
     writer.double(message.upperBound)
     writer.byte(9)
   }
@@ -8881,7 +8881,7 @@ function readKeptProfilesResponse(reader: WireReader, end: number): KeptProfiles
 }
 
 function writeKeptProfileView(writer: WireWriter, message: KeptProfileView): void {
-  if (message.amount) {
+  if (message.amount != null && message.amount !== 0) {
     writer.double(message.amount)
     writer.byte(73)
   }
@@ -12612,15 +12612,15 @@ function writeProblemView(writer: WireWriter, message: ProblemView): void {
     writer.varint(writer.size - before)
     writer.varint(170)
   }
-  if (message.errors) {
+  if (message.errors != null && message.errors !== 0) {
     writer.double(message.errors)
     writer.varint(161)
   }
-  if (message.stallMs) {
+  if (message.stallMs != null && message.stallMs !== 0) {
     writer.double(message.stallMs)
     writer.varint(153)
   }
-  if (message.lagMs) {
+  if (message.lagMs != null && message.lagMs !== 0) {
     writer.double(message.lagMs)
     writer.varint(145)
   }
@@ -13565,7 +13565,7 @@ function readProfileOrder(reader: WireReader, end: number): ProfileOrder__Output
 }
 
 function writeProfilePart(writer: WireWriter, message: ProfilePart): void {
-  if (message.pauseMs) {
+  if (message.pauseMs != null && message.pauseMs !== 0) {
     writer.double(message.pauseMs)
     writer.byte(49)
   }
@@ -14879,7 +14879,7 @@ function readRevisionsResponse(reader: WireReader, end: number): RevisionsRespon
 }
 
 function writeRevisionUsage(writer: WireWriter, message: RevisionUsage): void {
-  if (message.rssGrowthBytes) {
+  if (message.rssGrowthBytes != null && message.rssGrowthBytes !== 0) {
     writer.double(message.rssGrowthBytes)
     writer.byte(89)
   }
@@ -15193,11 +15193,11 @@ function writeRolloutView(writer: WireWriter, message: RolloutView): void {
     writer.varint(message.silent >>> 0)
     writer.varint(176)
   }
-  if (message.errorsOfOthers) {
+  if (message.errorsOfOthers != null && message.errorsOfOthers !== 0) {
     writer.double(message.errorsOfOthers)
     writer.varint(169)
   }
-  if (message.errors) {
+  if (message.errors != null && message.errors !== 0) {
     writer.double(message.errors)
     writer.varint(161)
   }
@@ -15890,7 +15890,7 @@ function writeSeriesPoint(writer: WireWriter, message: SeriesPoint): void {
     writer.varint(message.stallUs >>> 0)
     writer.byte(48)
   }
-  if (message.metric) {
+  if (message.metric != null && message.metric !== 0) {
     writer.double(message.metric)
     writer.byte(41)
   }
@@ -17933,7 +17933,7 @@ function writeUndoPartRequest(writer: WireWriter, message: UndoPartRequest): voi
     writer.byte(message.dryRun ? 1 : 0)
     writer.byte(24)
   }
-  if (message.maxAffected) {
+  if (message.maxAffected != null && message.maxAffected !== 0) {
     writer.double(message.maxAffected)
     writer.byte(17)
   }
