@@ -232,6 +232,26 @@ const chores: Table = {
   ),
 }
 
+const scraped = (label: string, what: string): Figure => [
+  label,
+  `agent with 50 programs, ${what}, % of a core`,
+  '% of a core',
+]
+
+const scraping: Table = {
+  title: 'Scraping',
+  intro:
+    'One agent with 50 programs, whose pages have 5,000 series each. The role’s `errors` select a tenth of the series, or all.',
+  subjects: ['keeper'],
+  rows: rowsOf(
+    'agent --only scrape --seconds 30',
+    'slow',
+    scraped('the agent without scraping', 'not scraped'),
+    scraped('a tenth is selected', 'usual series'),
+    scraped('all are selected', 'dense series'),
+  ),
+}
+
 export const tables: readonly Table[] = [
   ...besidePeers,
   configs,
@@ -243,4 +263,5 @@ export const tables: readonly Table[] = [
   sdks,
   starts,
   chores,
+  scraping,
 ]
