@@ -130,6 +130,19 @@ test('a selector picks whom to wait for, and the output says that everyone gets 
   expect(alone.stderr).toContain('--wait-for has no effect without --wait')
 })
 
+test('a wait for some processes fails if another one has refused the change', async () => {
+  const picky = await counter.join({ cluster: 'push', instance: 'picky' })
+  await picky.config('push/room', {
+    validate: ({ n }) => {
+      if (n === 33) throw new Error('not here')
+    },
+  })
+  const waited = await apply(33, '--wait-for', 'instance=room-2', '--wait')
+  expect(waited).toMatchObject({ code: 5, stderr: expect.stringContaining('not here') })
+  await picky.leave()
+  await run('release', 'push/room')
+})
+
 test('commands that follow go on at another keeper, without a gap or a repeat', async () => {
   await withFolder(async (folder) => {
     const cluster = await KeeperCluster.begin(folder)

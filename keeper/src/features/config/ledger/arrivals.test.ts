@@ -50,15 +50,25 @@ test('a process that does not answer has its row once the time is over', async (
   expect(await answer()).toEqual(['done room-0', 'done room-1', 'room-2 sent'])
 })
 
-test('nobody waits for a process that has refused, is away, or is not selected', async () => {
+test('nobody waits for a process that has refused, or is away', async () => {
   const { processes, ack, ask } = await changed()
-  expect(await ask({ selector: { instance: 'room-9' } })()).toEqual([])
   const answer = ask()
   ack(processes[0])
   ack(processes[1], { state: 'ACK_STATE_REJECTED', reason: 'no' })
   await settled()
   processes[2].disconnect()
   expect(await answer()).toEqual(['done room-0', 'room-1 rejected', 'room-2 sent'])
+})
+
+test('a process that is not selected has a row only for a refusal, and holds the answer no longer than others', async () => {
+  const { processes, ack, ask, clock } = await changed()
+  const answer = ask({ selector: { instance: 'room-0' } })
+  ack(processes[0])
+  expect(await answer()).toBeUndefined()
+  ack(processes[1], { state: 'ACK_STATE_REJECTED', reason: 'no' })
+  await settled()
+  clock.advance(holdMs)
+  expect(await answer()).toEqual(['done room-0', 'room-1 rejected'])
 })
 
 test('a wait for a part is answered while a few pushes are open', async () => {

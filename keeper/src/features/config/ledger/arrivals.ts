@@ -7,7 +7,7 @@ import { roleOf } from '../../../model/process.js'
 import { readRecord } from '../../../model/read.js'
 import type { MemberRow, Needed } from '../../../runtime/cluster-rows.js'
 import type { Session } from '../../../session/stream/session.js'
-import { type LedgerEntry, State } from '../../../session/types.js'
+import { isRefusal, type LedgerEntry, State } from '../../../session/types.js'
 import type { Group } from '../push/interest.js'
 import type { Subscription } from '../push/outbox.js'
 import type { PushParts } from '../push/parts.js'
@@ -17,6 +17,7 @@ export interface WaitQuery {
   readonly names: readonly string[]
   /** The revision of the awaited change. */
   readonly revision: number
+  /** Other processes get a row only for a refusal, which may take the change back for all. */
   readonly selector: Readonly<Record<string, string>>
   /** The revision of the member that asks. One that is behind it cannot tell who is done. */
   readonly askedAt: number
@@ -37,8 +38,8 @@ export interface Arrived extends MemberRow {
 
 type Parts = Pick<PushParts, 'member' | 'clock' | 'ledger'>
 
-const subscriptionsOf = ({ ledger }: Parts, { namespace, names, selector }: WaitQuery): Subscription[] =>
-  names.flatMap((name) => ledger.subscriptions(namespace, name)).filter(({ labels }) => matches(selector, labels))
+const subscriptionsOf = ({ ledger }: Parts, { namespace, names }: WaitQuery): Subscription[] =>
+  names.flatMap((name) => ledger.subscriptions(namespace, name))
 
 const isOpen = (row: Subscription): boolean =>
   row.outbox.session.connected && (row.state === State.sent || row.state === State.received || row.outbox.isDue(row))
@@ -82,6 +83,7 @@ export function arrivalsOf(parts: Parts, query: WaitQuery, needed: Needed): (Led
   const notDone = new Set<Session>()
   for (const row of subscriptionsOf(parts, query)) {
     const { session } = row.outbox
+    if (!matches(query.selector, row.labels) && !isRefusal(row.state)) continue
     if (!(isCaughtUp && session.connected && row.current && !row.taken && isLive(row))) notDone.add(session)
     const known = done.get(session)
     const isChanged = known?.isChanged || row.wantedRevision >= revision

@@ -21,7 +21,7 @@ export interface Goal extends Followed {
   readonly count: number
 }
 
-export interface Progress extends Pick<LedgerSummary, 'missing' | 'unreachable' | 'joining'> {
+export interface Progress extends Pick<LedgerSummary, 'missing' | 'refusedOutside' | 'unreachable' | 'joining'> {
   /** The state of each process that is not skipped. */
   readonly processes: readonly (LedgerStatus | 'unhealthy')[]
   /** The processes that are skipped, or that do not count as applied because of their health. */
@@ -77,7 +77,7 @@ export function progressOf(
   const healthy = [...assessed.values()].flatMap(({ is, sight }) => (is === 'healthy' ? sight : []))
   const unchecked = healthy.filter(({ health }) => health.isUnchecked).length
   const idleMetrics = [...new Set(healthy.flatMap(idleMetricsOf))]
-  const { unreachable, joining } = ledger
+  const { refusedOutside, unreachable, joining } = ledger
   const isForAll = Object.keys(wanted.selector).length === 0
   const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
   const skipped = unsettled.flatMap(([, one]) => (one.is === 'skipped' ? one : []))
@@ -94,6 +94,7 @@ export function progressOf(
     processes,
     taken,
     missing,
+    refusedOutside,
     unreachable,
     joining,
     unsettled,

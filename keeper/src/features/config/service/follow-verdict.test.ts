@@ -6,10 +6,10 @@ function halfWith(...processes) {
   const judging = {
     goal: { share: 0.5, count: 0, selector: {} },
     settling: { verdict: () => ({ is: 'pending', cause: 'arriving', reason: '', role: '' }) },
-    hearing: {},
+    hearing: { leader: { watches: {} } },
   }
   return withVerdict(
-    { processes, enough: true, cannotSucceed: false, unbridged: [] } as never,
+    { processes, enough: true, cannotSucceed: false, unbridged: [], refusedOutside: [] } as never,
     undefined,
     judging as never,
   )

@@ -46,7 +46,7 @@ export function withVerdict(
   // Failures end the wait only by their verdict, because the keepers may be about to take the change back.
   // The leader says `watching` once it has the first counts of requests, and they look well.
   const awaitsCounts = hearing.countsErrors && !isPartial && verdict.cause !== 'watching'
-  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts || seen.processes.some(isRefusal)
+  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts || hasRefusal(seen, hearing)
   return {
     ...seen,
     verdict,
@@ -54,6 +54,12 @@ export function withVerdict(
     cannotSucceed: seen.cannotSucceed && !isAwaited,
     awaitsVerdict: isAwaited,
   }
+}
+
+/** The failure of a process that was sick before takes nothing back. */
+function hasRefusal({ processes, refusedOutside }: Progress, { leader }: Hearing): boolean {
+  const sick = new Set(Object.values(leader.watches).flatMap((one) => one?.sick ?? []))
+  return processes.some(isRefusal) || refusedOutside.some((path) => !sick.has(path))
 }
 
 /** No watch sees the nodes of the ZooKeeper bridge. */

@@ -31,6 +31,8 @@ export interface LedgerSummary {
   readonly weakest: ReadonlyMap<string, Taken>
   readonly readers: Readers
   readonly missing: readonly Row[]
+  /** The paths of the processes outside the selector that have refused the change, or failed on it. */
+  readonly refusedOutside: readonly string[]
   readonly unreachable: readonly number[]
   /** The number of processes in a burst of joins. They have no ledger rows yet. */
   readonly joining: number
@@ -64,10 +66,14 @@ export async function readLedger(
   /** By process: the worst of its rows that the change has touched. */
   const touched = new Map<string, Row>()
   const missing: Row[] = []
+  const refusedOutside: string[] = []
   for (const entry of open) {
     const key = pathOf(entry)
     const own = getOrInsert(labels, key, () => labelsAt(key))
-    if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
+    if (!matches(wanted.selector, own ?? ownLabels(entry))) {
+      if (isRefusal(entry.state) && !entry.lacking && entry.wantedRevision >= revision) refusedOutside.push(key)
+      continue
+    }
     const record = getOrInsert(records, entry.name, () => awaitedRecord(context, wanted, entry.name))(
       own ?? ownLabels(entry),
     )
@@ -88,7 +94,7 @@ export async function readLedger(
     const appliedMs = own && Math.max(entry.atUnixMs, readers.get(key)?.appliedMs ?? 0)
     readers.set(key, { delivery: deliveryIn(touched.get(key), isRestored), appliedMs })
   }
-  return { worst, weakest, readers, missing, unreachable, joining }
+  return { worst, weakest, readers, missing, refusedOutside, unreachable, joining }
 }
 
 function readersIn(arrived: readonly Arrived[]): Map<string, Reader> {
