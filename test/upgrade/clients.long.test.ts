@@ -55,6 +55,20 @@ describeReleases((_release, built) => {
     expect(previous.map(({ text }) => text)).toEqual(['second'])
   })
 
+  test('its SDK confirms a value whose callback outlasts the stream', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.publish({ 'shop/till.yaml': 'limit: 1' })
+    const till = await (await site.join('till-1')).config('shop/till')
+    const callback = Promise.withResolvers()
+    till.onUpdate(() => callback.promise)
+    await site.publish({ 'shop/till.yaml': 'limit: 2' })
+    await expect.poll(() => till.value, eventually).toEqual({ limit: 2 })
+    await site.restartAsNew(site.deployment.cluster.names[0])
+    await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*not yet/)
+    callback.resolve()
+    await expect.poll(() => site.runNew('ledger shop/till'), eventually).toMatch(/till-1.*applied/)
+  })
+
   test('its command line publishes, inspects, undoes and backs up', async () => {
     // `undo` and `pull --all` concern the whole store, so this test has a keeper of its own.
     const site = await Site.begin(built(), 1, 'new', ['--secret-key-file', await newKeyFile(await newFolder())])

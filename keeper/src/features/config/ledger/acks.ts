@@ -59,6 +59,20 @@ function recordAck(subscription: Subscription, ack: PushAck): void {
   subscription.restartFor = noKeys
 }
 
+/** True if an ack answers a push of an earlier stream, and does not name all configs that the push had. */
+export const answersUnknownPush = ({ subscriptions }: Outbox, { acks }: AckBatch__Output): boolean =>
+  subscriptions.some(
+    ({ name, push, state, revision }) =>
+      push === 0 &&
+      state === State.received &&
+      acks.some(
+        (ack) =>
+          toSafe(ack.revision) === revision &&
+          stateOfAck(ack.state) === State.applied &&
+          ack.configs.every((held) => held.name !== name),
+      ),
+  )
+
 /** Records a batch of acks, and returns how many were ignored. Throws RangeError for numbers past 2^53. */
 export function applyAckBatch(
   outbox: Outbox,

@@ -166,6 +166,20 @@ describe('what a hello says', () => {
     expect(hub.configs.ledger({ name: 'push/room' })).toMatchObject([{ state: 'rejected', current: false }])
   })
 
+  test.each([
+    ['is asked for again if an ack leaves open which configs an earlier stream had', false, 'E_UNAVAILABLE'],
+    ['is completed by an ack that names them', true, undefined],
+  ])('%s', async (_what, isNamed, goodbye) => {
+    const { hub, log } = makeHubAndLog()
+    const revision = log.publish({ 'push/room': { value: 1 } })
+    const held = [holding('push/room', revision, hashOf(1), { state: 'ACK_STATE_RECEIVED' })]
+    const client = await TestClient.join(hub, 'room-1', { subscriptions, held })
+    const configs = isNamed ? [holding('push/room', revision, hashOf(1))] : []
+    client.ack({ storeEpoch: held[0].storeEpoch, revision }, { configs })
+    expect(hub.configs.ledger()).toMatchObject([{ current: isNamed }])
+    expect(client.goodbye).toBe(goodbye)
+  })
+
   test('without a state is not taken for success', async () => {
     const { hub, log } = makeHubAndLog()
     const revision = log.publish({ 'push/room': { value: 1 } })

@@ -1,6 +1,7 @@
 /** Pushes configs over session streams, and records the acks of the processes in the ledger. */
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
+import { KeeperError } from '../../../base/errors.js'
 import type { Reading } from '../../../http/metrics.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
@@ -26,7 +27,7 @@ import {
 } from '../../../session/types.js'
 import type { Masking } from '../../../session/wire/free-text.js'
 import { TakenKeys } from '../keys/taken-keys.js'
-import { applyAckBatch } from '../ledger/acks.js'
+import { answersUnknownPush, applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import { FileReports } from '../ledger/file-reports.js'
 import type { Readers } from '../ledger/http-readers.js'
@@ -261,6 +262,9 @@ export class ConfigPush implements SessionFeature {
     this.restartRequests.check(session)
     this.fileReports.check(session)
     ledger.changed()
+    // The next hello has the state of each config, so nothing is guessed.
+    if (answersUnknownPush(outbox, batch))
+      session.stream?.goodbye(new KeeperError('E_UNAVAILABLE', 'reconnect, to report what an earlier stream began'), 0)
   }
 
   #subscribe(session: Session, frame: NonNullable<ClientFrame__Output['subscribe']>): void {
