@@ -78,6 +78,8 @@ export interface LedgerEntry {
   readonly taken?: Taken
   /** Set if the process has the live value, and needs a restart to use it: who restarts it. `reason` says why. */
   readonly restartBy?: 'agent' | 'operator'
+  /** With `failed`: the earlier revision since which it fails for this reason. */
+  readonly failingSince?: number | undefined
   /** True if the process has applied the live value. */
   readonly current: boolean
   readonly connected: boolean

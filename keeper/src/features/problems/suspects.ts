@@ -83,6 +83,7 @@ export class Suspects {
   #reaching(problem: ProblemScope): Suspect[] {
     const affected = this.#affected(problem)
     return [...this.#changeSets(problem, affected), ...this.#ofList(problem), ...this.#secrets(problem, affected)]
+      .filter(({ revision }) => revision <= (problem.config?.failingSince ?? revision))
       .filter(({ revision }, at, all) => all.findIndex((other) => other.revision === revision) === at)
       .sort((a, b) => b.reachedMs - a.reachedMs || b.revision - a.revision)
   }
@@ -121,24 +122,25 @@ export class Suspects {
       .map((set) => suspectOf(set, name, set.record.wallMs))
   }
 
-  /** The undo of a change that was never proven is no suspect, because it restores the values that worked. */
   #setsBefore(sinceMs: number): StoredChangeSet[] {
-    this.#sets ??= this.#newestSets()
-    const isWayBack = ({ undoes, author }: ChangeSetRecord): boolean => {
-      const undone = undoes === undefined ? undefined : this.#sets?.find(({ record }) => record.id === undoes)
-      const isUnproven = undone && readWatched(this.#store, undone.revision)?.record.end?.as === 'went-back'
-      return undoes !== undefined && (author === KEEPER_AUTHOR || !!isUnproven)
-    }
-    return this.#sets.filter(({ record }) => record.wallMs <= sinceMs && !isWayBack(record))
+    return this.#newestSets().filter(({ record }) => record.wallMs <= sinceMs && !this.#isWayBack(record))
+  }
+
+  /** The undo of a change that was never proven is no suspect, because it restores the values that worked. */
+  #isWayBack({ undoes, author }: ChangeSetRecord): boolean {
+    if (undoes === undefined) return false
+    const undone = this.#newestSets().find(({ record }) => record.id === undoes)
+    const isUnproven = undone && readWatched(this.#store, undone.revision)?.record.end?.as === 'went-back'
+    return author === KEEPER_AUTHOR || !!isUnproven
   }
 
   /** The change set that the problem itself names: the revision that a process refuses, or the rollout. */
   #own({ config, rollout, subject, role }: ProblemScope): Suspect | undefined {
-    const revision = config?.wanted ?? rollout
+    const revision = config?.failingSince ?? config?.wanted ?? rollout
     if (revision === undefined) return undefined
     // The revision that a process refuses may also be that of a step of a rollout.
     const record = readRecord(this.#store, this.#namespace, 'changeset', revisionSuffix(revision))?.record
-    if (!record) return undefined
+    if (!record || this.#isWayBack(record)) return undefined
     const name = config ? subject : readRollout(this.#store, this.#namespace, record.id)?.part(role)?.names[0]
     return suspectOf({ revision, record }, name ?? record.names[0] ?? '', record.wallMs)
   }
@@ -263,9 +265,10 @@ export class Suspects {
 
   #newestSets(): StoredChangeSet[] {
     const range = { ...everything, ...recordRange(this.#namespace, 'changeset'), limit: limits.suspectChangeSetsMax }
-    return this.#store
+    this.#sets ??= this.#store
       .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
       .kvs.map(({ modRevision, value }) => ({ revision: modRevision, record: decodeRecord('changeset', value) }))
+    return this.#sets
   }
 }
 

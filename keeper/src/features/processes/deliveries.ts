@@ -20,10 +20,11 @@ export function unappliedOf(entries: readonly LedgerEntry[]): UnappliedConfig[] 
   const newest = new Map<string, UnappliedConfig>()
   for (const entry of entries) {
     const status = ledgerStatusOf(entry, nobody)
-    const { name, wantedRevision: wanted, revision: runs, reason, atUnixMs } = entry
+    const { name, wantedRevision: wanted, revision: runs, atUnixMs, failingSince } = entry
     const known = newest.get(status)
     if (status === 'applied' || (known && !isWorse({ status, wanted, runs }, known))) continue
-    newest.set(status, { name, status, wanted, runs, reason: reason.slice(0, limits.eventTextChars), atUnixMs })
+    const reason = entry.reason.slice(0, limits.eventTextChars)
+    newest.set(status, { name, status, wanted, runs, reason, atUnixMs, failingSince })
   }
   return [...newest.values()]
 }
@@ -37,7 +38,12 @@ export function deliveryOf(revision: number, rows: readonly LedgerEntry[]): Deli
     // A push is refused as a whole, and the SDK's reason begins with the config that caused it.
     const isNamed = changed.some(({ name }) => refused.reason.includes(`${name}: `))
     const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${isNamed ? '' : `${refused.name}: `}${refused.reason}`
-    return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars), hasFailed: refused.state === 'failed' }
+    return {
+      state: 'refused',
+      refusal: refusal.slice(0, limits.eventTextChars),
+      hasFailed: refused.state === 'failed',
+      failingSince: changed.find((row) => row.reason === refused.reason && row.failingSince)?.failingSince,
+    }
   }
   // A program that reads by HTTP (`reader`) sends no acknowledgement, so it has the value once it was sent.
   const open = changed.find(

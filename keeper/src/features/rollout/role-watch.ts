@@ -66,7 +66,8 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
   const watchMs = watchOf(part)
   const hasProgram: Terms['hasProgram'] = ({ placement }) =>
     !placement || rollout.isNewProgram(role, placement.revision)
-  const terms = { ...part, watchMs, hasProgram, hasRoleFile: part.names.includes(roleFileName(role)) }
+  const hasRoleFile = part.names.includes(roleFileName(role))
+  const terms = { ...part, revision: rollout.revision, watchMs, hasProgram, hasRoleFile }
   const all = trial.hear(round, role, { terms, sightings: sightingsOf(part, round), statuses: statuses.ofRole(role) })
   const { fault, missing } = part.restarts ? deployments.fetching(role) : { missing: [] }
   const brake = deployments.brake() ?? brakeOf(part, all)

@@ -96,6 +96,7 @@ export class ActionWatch implements Watch {
       // Without rows, no metric would ever arrive.
       statuses: new Map(some.map((one) => [one.path, { ...statuses.of(one), ...(!scene.rows && { expected: [] }) }])),
       terms: {
+        revision: 0,
         watchMs,
         startMs: statuses.roleAt(role).startMs,
         hasRoleFile: false,

@@ -170,7 +170,8 @@ export class ChangeWatch implements Watch {
     if (!row) return undefined
     const { revision } = this.#watched
     const own = ({ name, wanted, runs, delivery }: ChangedValue): Delivery => {
-      if (wanted === revision) return delivery
+      // A later change inherits a failure that began with this one.
+      if (wanted === revision || (delivery.failingSince ?? wanted) <= revision) return delivery
       // It lags behind a later change, or has refused that. A refused undo has brought back the newest watched value.
       const isOfLater =
         !delivery.refusal || changeSetAt(store, wanted)?.undoes === undefined || (newest.get(name) ?? 0) > revision
@@ -190,6 +191,7 @@ export class ChangeWatch implements Watch {
     const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.modRevision ?? 0
     const hasRoleFile = this.#concerned.hasFileOf(role) && newest <= revision
     return {
+      revision,
       hasRoleFile,
       awaitsHosts: hasRoleFile,
       watchMs: record.watchMs,

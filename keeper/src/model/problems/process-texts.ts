@@ -183,6 +183,7 @@ export const processTexts = {
     title: configSentence('{0} of {1} processes failed on {2}', problem),
     detail: [withReason(problem)],
     advice: [
+      ['If the cause was outside the config and has ended, restart the process.'],
       [
         problem.withoutAgent
           ? 'A process with the SDK may use the new value in part. Rendered files go back to those that last ran. Check the value of {0}, and read the process’s log.'

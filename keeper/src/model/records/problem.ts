@@ -101,6 +101,8 @@ export interface ProblemFacts {
     readonly of: number
     /** Set if the processes have the value, and use it only after a restart. */
     readonly needsRestart?: true
+    /** The earlier revision since which they fail for the same reason. */
+    readonly failingSince?: number
   }
   /** For a keeper: its address, and how many more voters may fail. */
   readonly keeper?: { readonly peer: string; readonly spare: number }

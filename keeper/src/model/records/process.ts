@@ -159,6 +159,13 @@ export interface FileRow {
   readonly reason: string
   readonly taken?: 'written' | 'signalled' | 'unread'
   readonly restartFor: readonly string[]
+  readonly earlierFailure?: EarlierFailure
+}
+
+/** How a process failed on the value before its present one, and the revision with which that failure began. */
+export interface EarlierFailure {
+  readonly reason: string
+  readonly sinceRevision: number
 }
 
 /** `/<ns>/files/<cluster>/<role>/<instance>`: the rendered configs of a deployed program that has the SDK. */

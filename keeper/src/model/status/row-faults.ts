@@ -54,11 +54,11 @@ function silenceFault({ connected, reader, since, silentMs = 0, refusal }: LiveR
 }
 
 function configFault(
-  { name, status, wanted, runs, reason, atUnixMs }: UnappliedConfig,
+  { name, status, wanted, runs, reason, atUnixMs, failingSince }: UnappliedConfig,
   nowMs: number,
 ): Fault | undefined {
   // The leader fills in `of`, the number of readers, from the reports of all members.
-  const about = { subject: name, facts: { config: { wanted, runs, of: 0 } } }
+  const about = { subject: name, facts: { config: { wanted, runs, of: 0, ...(failingSince && { failingSince }) } } }
   if (status === 'needs restart')
     return {
       kind: 'behind',

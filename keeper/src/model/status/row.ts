@@ -59,6 +59,8 @@ export interface Delivery {
   readonly isApplying?: true
   /** True if it took the values, and then failed. */
   readonly hasFailed?: boolean
+  /** With `hasFailed`: the revision since which it fails for this reason, if that is not its newest value. */
+  readonly failingSince?: number | undefined
   /** True if the process reads no value that the change set changes. */
   readonly isUnchanged?: true
 }
@@ -71,6 +73,8 @@ export interface UnappliedConfig {
   readonly wanted: number
   readonly runs: number
   readonly reason: string
+  /** As in `LedgerEntry`. */
+  readonly failingSince?: number | undefined
   /** When it was sent or answered. */
   readonly atUnixMs: number
 }

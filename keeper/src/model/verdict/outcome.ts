@@ -7,6 +7,8 @@ import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } fro
 import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
 export interface Times {
+  /** The revision of the change. 0 for a restart or a drain. */
+  readonly revision: number
   readonly watchMs: number
   /** The role's time limit for a start. */
   readonly startMs: number
@@ -25,7 +27,8 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   const as = (says: Witness['says'], finding?: Finding): Witness => ({ ...facts, instance, says, finding })
   const against = (cause: Cause, reason: string): Witness => as('against', { cause, reason })
   if (!isReached || !isConcerned) return as('without')
-  const refusal = refusalOf(facts)
+  const failsAsBefore = (facts.delivery?.failingSince ?? times.revision) < times.revision
+  const refusal = failsAsBefore ? facts.keys?.fault : refusalOf(facts)
   if (refusal !== undefined) return against(facts.delivery?.hasFailed ? 'failed' : 'refused', refusal)
   if (facts.harm && (facts.troubledMs ?? 0) >= harmMs(facts))
     return against(facts.harm.kind === 'unlisted' ? 'harm' : 'failed', facts.harm.text ?? facts.harm.reason)
@@ -35,6 +38,7 @@ export function witnessOf(facts: Facts, times: Times): Witness {
   const isBenched = !!facts.benchedBy && facts.provenMs < times.watchMs
   if (presence !== 'here' && !(isBenched && presence === 'silent')) return as('nothing')
   if (wait?.fault && !hasChange(facts)) return against('cannot-run', wait.fault)
+  if (failsAsBefore) return { ...as('sick'), wasSick: true }
   if (wasSick && isUncured(facts, times)) return as('sick')
   // It has lost its slot by its failure, so no restart tries the change again.
   if (isBenched) return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })

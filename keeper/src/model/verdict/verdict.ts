@@ -78,8 +78,8 @@ const sameRole = (some: Witnesses, like: Witness | undefined): Witness[] =>
 const instancesOf = (some: Witnesses): string[] => sameRole(some, some[0]).map(({ instance }) => instance)
 const namesOf = (some: Witnesses): string => briefList(instancesOf(some))
 const isTroubled = ({ troubledMs }: Witness): boolean => troubledMs !== undefined
-const troubleOf = ({ health, lastTrouble }: Witness): string =>
-  health.reason || lastTrouble || 'it has just started again'
+const troubleOf = ({ health, lastTrouble, delivery }: Witness): string =>
+  health.reason || lastTrouble || delivery?.refusal || 'it has just started again'
 
 const beganTogether = (a: Witness, b: Witness | undefined): boolean =>
   Math.abs((a.troubledMs ?? Number.NaN) - (b?.troubledMs ?? Number.NaN)) <= limits.rolloutAlikeMs

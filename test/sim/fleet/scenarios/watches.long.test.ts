@@ -320,6 +320,71 @@ test('a change that only sick processes have passes nothing', async () => {
   })
 })
 
+/** Four rooms whose callbacks throw what `faultOf` gives for a value. */
+async function openThrowing(faultOf, file = '') {
+  const scene = await open(4, undefined, file)
+  for (const room of scene.rooms)
+    room.onValue = (n) => {
+      if (faultOf(n)) throw new Error(faultOf(n))
+    }
+  return scene
+}
+
+/** Their database is down from the change 2 on, which has gone back. */
+async function openInOutage(file) {
+  const database = { fault: 'ECONNREFUSED' }
+  const scene = await openThrowing(() => database.fault, file)
+  await scene.fleet.apply(version(2, file), { now: true })
+  await scene.fleet.pass(AFTER_WATCH_MS)
+  return { ...scene, database }
+}
+
+test.each(['', 'rollout: { watch: 10s }'])('a callback that fails as before blames no change: %s', async (file) => {
+  const { fleet, live, follow } = await openInOutage(file)
+  const { enough, verdict } = await follow(await fleet.apply(version(3, file)), { timeoutMs: 90_000 })
+  expect([enough, verdict.state, verdict.cause]).toEqual([false, 'inconclusive', 'no-evidence'])
+  expect(verdict.reason).toContain('ECONNREFUSED')
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(live()).toBe(3)
+})
+
+test.each([
+  ['another failure', 'no such table', 2, 'bad failed went-back'],
+  ['no failure', '', 3, 'good proven'],
+])('after failed callbacks, %s decides the next change', async (_what, fault, n, verdict) => {
+  const { fleet, live, verdictAt, database } = await openInOutage('')
+  database.fault = fault
+  const change = await fleet.apply(version(3, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(change)]).toEqual([n, verdict])
+})
+
+test('a failure that a quick second change inherits takes both back', async () => {
+  const { fleet, live } = await openThrowing((n) => n > 1 && 'bad value')
+  await fleet.apply(version(2, ''))
+  await fleet.pass(50)
+  await fleet.apply(version(3, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(live()).toBe(1)
+})
+
+test('a take-back on which callbacks fail too is no suspect, and the next change is not blamed', async () => {
+  const { fleet, live, verdictAt } = await openThrowing(() => 'ECONNREFUSED')
+  const first = await fleet.apply(version(2, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  const advice = async () => {
+    const { undo, suspects } = (await fleet.ask('problems', 'List', {}))[0].problems.find(
+      ({ kind }) => kind === 'failed',
+    )
+    return [undo, suspects[0].revision]
+  }
+  expect([live(), await advice()]).toEqual([1, ['', first.revision]])
+  const next = await fleet.apply(version(3, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  expect([live(), verdictAt(next)]).toEqual([3, 'inconclusive no-evidence'])
+  expect(await advice()).toEqual(['', first.revision])
+})
+
 test('a change to a stopped role is inconclusive', async () => {
   const { fleet, apply, verdictAt, follow } = await openCrashing(() => false)
   await fleet.ask('operations', 'SetStopped', { target: 'push/room', stopped: true })

@@ -19,7 +19,7 @@ import { type Outbox, outboxOf, Subscription } from '../push/outbox.js'
 import type { PushParts } from '../push/parts.js'
 
 function rowOf(row: Subscription): FileRow {
-  const { interest, hash, revision, runHash, runRevision, reason, taken, restartFor } = row
+  const { interest, hash, revision, runHash, runRevision, reason, taken, restartFor, earlierFailure } = row
   // A push and its receipt look the same, which saves a write.
   const state = stateNames[row.state === State.sent ? State.received : row.state] ?? 'unknown'
   return {
@@ -32,6 +32,7 @@ function rowOf(row: Subscription): FileRow {
     reason,
     ...(taken && { taken }),
     restartFor,
+    ...(earlierFailure && { earlierFailure }),
   }
 }
 

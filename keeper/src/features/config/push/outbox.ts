@@ -8,6 +8,7 @@ import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { syntaxOf } from '../../../compiler/formats/syntax.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
+import type { EarlierFailure } from '../../../model/records/process.js'
 import { startOnlyText } from '../../../model/start-only.js'
 import { noKeys, type ReportedVersion } from '../../../session/hub/hello.js'
 import type { RowConfigs } from '../../../session/stream/row.js'
@@ -15,6 +16,7 @@ import type { Session } from '../../../session/stream/session.js'
 import { isRefusal, type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { ConfigTypes } from '../keys/config-types.js'
 import type { Frames } from './chunk-frames.js'
+import { failingSince, failureBeforeNext } from './earlier-failure.js'
 import type { Group, Interest, Subscriber } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
@@ -212,6 +214,7 @@ export class Outbox implements RowConfigs {
       if (!this.isDue(subscription)) continue
       const target = this.#dueTarget(subscription)
       this.#findStartOnly(subscription, target)
+      subscription.earlierFailure = failureBeforeNext(subscription)
       subscription.hash = target.hash
       if (this.support.takesUnits) subscription.unitsHash = target.units?.hash ?? ''
       subscription.revision = (target.raised ?? target).revision
@@ -297,6 +300,7 @@ export class Subscription implements Subscriber {
   isAhead = false
   state: StateNumber = State.unknown
   reason = ''
+  earlierFailure: EarlierFailure | undefined
   atUnixMs = 0
   /** For a program without the SDK: how its file was delivered. */
   taken: Taken | undefined
@@ -428,6 +432,7 @@ export class Subscription implements Subscriber {
     }
     if (target.source?.record.keepsSource && syntaxOf(target.source.record.files[0])) entry.followsSource = true
     if (taken && current) entry.taken = taken
+    if (this.earlierFailure) entry.failingSince = failingSince(this)
     if (restart) Object.assign(entry, { state: 'received' }, this.untilRestart, restart)
     // The keeper refuses the value for the process, which keeps the one that it has.
     if (wouldRound) Object.assign(entry, { state: 'rejected', reason: wouldRoundReason })
