@@ -82,7 +82,7 @@ function generate(out) {
   )
   writeFileSync(join(out, 'methods.ts'), header + methodsOf(root))
   writeFileSync(join(out, 'descriptor.ts'), `${header}export const descriptor: object = ${json}\n`)
-  writeFileSync(join(out, 'codecs.ts'), codecsOf(root))
+  for (const [name, text] of Object.entries(codecsOf(root))) writeFileSync(join(out, name), text)
   writeFileSync(join(out, 'plain.ts'), plainOf(root))
   writeFileDescriptors(out)
 }

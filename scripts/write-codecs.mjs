@@ -204,27 +204,60 @@ const calledIn = (namespace) => [
   ...(namespace.nestedArray ?? []).flatMap(calledIn),
 ]
 
-/** The text of proto/src/gen/codecs.ts. */
-export function codecsOf(root) {
-  const called = [...new Set(calledIn(root))]
-  const types = reachable([...called, ...ofSessions.map((name) => root.lookupType(`keeper.v1.${name}`))])
-  const importOf = ({ name, fullName }) =>
+const functionsOf = (type) => [`write${identifier(type)}`, `read${identifier(type)}`]
+const helpers = [
+  'decode',
+  'encode',
+  'type MessageCodec',
+  'type Mutable',
+  'noBytes',
+  'readEntry',
+  'readMessageEntry',
+  'readPacked',
+]
+
+/** A file with the codecs of `types`, and then `exported`. It imports those of `shared` that it calls. */
+function fileOf(types, shared, exported) {
+  const code = [
+    ...enumsOf(types).map(writeEnum),
+    ...types.flatMap((type) => [writeMessage(type), readMessage(type)]),
+    exported,
+  ].join('\n\n')
+  const words = new Set(code.match(/\w+/g))
+  const importOf = (names, path) => {
+    const used = names.filter((name) => words.has(name.replace('type ', '')))
+    return used.length > 0 ? `import { ${used.join(', ')} } from '${path}'\n` : ''
+  }
+  const typesOf = ({ name, fullName }) =>
     `import type { ${name}, ${name}__Output } from '.${fullName.replaceAll('.', '/')}.js'`
   return `// Generated from the .proto files by \`npm run generate\`.
-${types.map(importOf).join('\n')}
-import { decode, encode, type MessageCodec, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
-import type { WireReader } from '../wire-reader.js'
+${types.map(typesOf).join('\n')}
+${importOf(helpers, '../wire-codec.js')}import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
+${importOf(shared.flatMap(functionsOf), './session-codecs.js')}
+${code}
+`
+}
 
-${enumsOf(types).map(writeEnum).join('\n\n')}
-
-${types.flatMap((type) => [writeMessage(type), readMessage(type)]).join('\n\n')}
-
-${ofSessions.map((name) => `export const encode${name} = (message: ${name}): Buffer => encode(write${name}, message)\nexport const decode${name} = (bytes: Uint8Array): ${name}__Output => decode(read${name}, bytes)`).join('\n')}
-
-/** The requests and responses of all methods. */
+/** The texts of two files in proto/src/gen, by name. The SDK's codecs stand apart, because a source map holds whole files. */
+export function codecsOf(root) {
+  const called = [...new Set(calledIn(root))]
+  const shared = reachable(ofSessions.map((name) => root.lookupType(`keeper.v1.${name}`)))
+  const others = reachable(called).filter((type) => !shared.includes(type))
+  const forSessions = ofSessions.flatMap((name) => [
+    `export const encode${name} = (message: ${name}): Buffer => encode(write${name}, message)`,
+    `export const decode${name} = (bytes: Uint8Array): ${name}__Output => decode(read${name}, bytes)`,
+  ])
+  const forCalls = `/** The requests and responses of all methods. */
 export const messageCodecs: Readonly<Record<string, MessageCodec>> = {
 ${called.map(({ name }) => `  ${name}: { write: write${name}, read: read${name} },`).join('\n')}
-}
-`
+}`
+  return {
+    'session-codecs.ts': fileOf(
+      shared,
+      [],
+      [...forSessions, `export { ${shared.flatMap(functionsOf).join(', ')} }`].join('\n'),
+    ),
+    'codecs.ts': fileOf(others, shared, forCalls),
+  }
 }

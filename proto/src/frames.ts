@@ -11,7 +11,7 @@ import {
   encodePush,
   encodeServerFrame,
   encodeStatus,
-} from './gen/codecs.js'
+} from './gen/session-codecs.js'
 import type { ClientFrame, ClientFrame__Output } from './gen/keeper/v1/ClientFrame.js'
 import type { ConfigChange, ConfigChange__Output } from './gen/keeper/v1/ConfigChange.js'
 import type { KvWatchResponse, KvWatchResponse__Output } from './gen/keeper/v1/KvWatchResponse.js'

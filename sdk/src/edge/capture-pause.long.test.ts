@@ -32,6 +32,18 @@ test('a large heap refuses an unasked profile', async () => {
   expect(result).toMatch(/heap of \d+ MB pauses it for about \d+ ms/)
 })
 
+test('a small service that is bundled with the whole SDK and a source map gives an unasked profile', async () => {
+  const sdk = JSON.stringify(fileURLToPath(new URL('../../dist/index.js', import.meta.url)))
+  const result = await resultOf(
+    `import { Keeper } from ${sdk}
+    globalThis.Keeper = Keeper
+    setInterval(() => objects(1e4), 1)
+    const main = () => capture(0.5, true)`,
+    { minify: true },
+  )
+  expect(result).toMatchObject({ samples: expect.any(Number) })
+})
+
 test('a loop that V8 has compiled before the capture counts for its own function', async () => {
   const { frames, stacks } = await resultOf(
     `function scan() { for (const end = Date.now() + 20; Date.now() < end; ); }
