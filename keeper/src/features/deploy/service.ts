@@ -161,7 +161,10 @@ function requirePlaced(
 ): [string, ...string[]] {
   const [first, ...others] = selectPlaced(store, target).filter(isSelected)
   if (first === undefined)
-    throw new KeeperError('E_NOT_FOUND', `no agent runs ${target}: \`keeper ps\` lists processes`)
+    throw new KeeperError(
+      'E_NOT_FOUND',
+      `no agent runs ${target}: \`keeper ps\` lists processes. Restart one without an agent by its own supervisor`,
+    )
   return [first, ...others]
 }
 

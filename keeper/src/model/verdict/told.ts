@@ -47,8 +47,11 @@ const unseen = { is: 'pending', cause: 'arriving', reason: 'waits for reports', 
 
 function ofWatch({ record, revision }: Watched, leader: LeaderProgress): Told {
   const { result, end, watchMs } = record
-  if (result) return isOpen(record) || !end || end.as === 'went-back' ? result : { ...result, ...cleared }
   const { judged } = leader.watches[revision] ?? {}
+  // The processes have recovered, so the stored doubt describes none of them.
+  const isWatchedAgain = result?.is === 'inconclusive' && isOpen(record) && judged?.cause === 'watching'
+  if (result && !isWatchedAgain)
+    return isOpen(record) || !end || end.as === 'went-back' ? result : { ...result, ...cleared }
   // Only a stored verdict counts.
   return { ...(judged ?? unseen), is: 'pending', watchLeftMs: Math.max(0, watchMs - (judged?.goodMs ?? 0)) }
 }
@@ -85,7 +88,7 @@ export function verdictAt(
   const isRollingOut = rollout !== undefined && !rollout.record.ended
   const mayGoBack = isRollingOut
     ? !rollout.record.neverGoesBack
-    : watched?.record.subject.goesBack && told.is === 'pending'
+    : watched?.record.subject.goesBack && !watched.record.result && told.is === 'pending'
   const stays = changeSetAt(store, revision)?.undoes === undefined ? 'stays' : 'is-undo'
   return { ...told, revision, fate: hasGoneBack ? 'went-back' : mayGoBack ? 'may-go-back' : stays }
 }

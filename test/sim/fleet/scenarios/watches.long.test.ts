@@ -359,6 +359,18 @@ test.each([
   expect([live(), verdictAt(change)]).toEqual([n, verdict])
 })
 
+test('a wait passes as soon as the processes have recovered with an inconclusive change', async () => {
+  const { fleet, rooms, database, follow, verdictAt } = await openInOutage('')
+  const change = await fleet.apply(version(3, ''))
+  await fleet.pass(AFTER_WATCH_MS)
+  database.fault = ''
+  await fleet.join(rooms)
+  await fleet.pass(8_000)
+  expect(await follow({ revision: 0 })).toMatchObject({ enough: true, verdict: { state: 'pending', fate: 'stays' } })
+  await fleet.pass(AFTER_WATCH_MS)
+  expect(verdictAt(change)).toBe('good proven')
+})
+
 test('a failure that a quick second change inherits takes both back', async () => {
   const { fleet, live } = await openThrowing((n) => n > 1 && 'bad value')
   await fleet.apply(version(2, ''))
