@@ -1,3 +1,9 @@
+import type { ClientFrame, ClientFrame__Output } from './gen/keeper/v1/ClientFrame.js'
+import type { ConfigChange, ConfigChange__Output } from './gen/keeper/v1/ConfigChange.js'
+import type { KvWatchResponse, KvWatchResponse__Output } from './gen/keeper/v1/KvWatchResponse.js'
+import type { Push, Push__Output } from './gen/keeper/v1/Push.js'
+import type { ServerFrame, ServerFrame__Output } from './gen/keeper/v1/ServerFrame.js'
+import type { Status, Status__Output } from './gen/keeper/v1/Status.js'
 import {
   decodeClientFrame,
   decodeConfigChange,
@@ -12,12 +18,6 @@ import {
   encodeServerFrame,
   encodeStatus,
 } from './gen/session-codecs.js'
-import type { ClientFrame, ClientFrame__Output } from './gen/keeper/v1/ClientFrame.js'
-import type { ConfigChange, ConfigChange__Output } from './gen/keeper/v1/ConfigChange.js'
-import type { KvWatchResponse, KvWatchResponse__Output } from './gen/keeper/v1/KvWatchResponse.js'
-import type { Push, Push__Output } from './gen/keeper/v1/Push.js'
-import type { ServerFrame, ServerFrame__Output } from './gen/keeper/v1/ServerFrame.js'
-import type { Status, Status__Output } from './gen/keeper/v1/Status.js'
 
 /** Encodes and decodes one message type. `decode` throws on malformed input. Decoded bytes are views of the input. */
 export interface Codec<Input, Output> {
