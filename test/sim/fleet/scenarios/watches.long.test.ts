@@ -330,7 +330,7 @@ async function openThrowing(faultOf, file = '') {
   return scene
 }
 
-/** Their database is down from the change 2 on, which has gone back. */
+/** Their database is down from the change 2 on, which stays live. */
 async function openInOutage(file) {
   const database = { fault: 'ECONNREFUSED' }
   const scene = await openThrowing(() => database.fault, file)
