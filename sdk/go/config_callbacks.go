@@ -46,7 +46,7 @@ func (c *configs) done(set *changeSet, failure string) {
 	if set.slow != nil {
 		set.slow.Stop()
 	}
-	c.endTrial(set)
+	c.endProbation(set)
 	c.calledBack(set)
 	c.ackOutcome(set)
 }
@@ -166,7 +166,7 @@ func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Co
 	if initial {
 		e := c.entries[watchers[0].name]
 		first := &changeSet{storeEpoch: e.held.StoreEpoch, revision: e.held.Revision, values: map[*entry]uint64{e: e.swaps}, waiting: 1}
-		c.beginTrial(first)
+		c.beginProbation(first)
 		l.queued, l.reopened = []*changeSet{first}, c.reopen(e)
 		c.run(l)
 	} else {
@@ -318,7 +318,7 @@ func (c *configs) retryFirstCall(l *listener) {
 		if len(again.values) == 0 {
 			return // The config was removed or closed.
 		}
-		c.beginTrial(again)
+		c.beginProbation(again)
 		l.queued = []*changeSet{again}
 		c.run(l)
 	})

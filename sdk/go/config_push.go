@@ -213,7 +213,7 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 		}
 	}
 	c.publish(slices.Collect(maps.Keys(set.values))...)
-	c.beginTrial(set)
+	c.beginProbation(set)
 	c.notify(set)
 }
 
@@ -255,7 +255,7 @@ func (e *entry) noteStartOnly(next *change) {
 // release drops what the configs hold for an entry that is no longer subscribed. Its last good value stays in the file.
 func (c *configs) release(e *entry) {
 	e.swaps++ // No ack follows for the sets that are still open.
-	e.leaveTrial()
+	e.leaveProbation()
 	c.dropWithheld(e)
 	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
 		if !c.k.store.HasFile() {

@@ -84,7 +84,7 @@ func (c *configs) awaitUp() {
 
 func (c *configs) becomeUp() {
 	r := &c.readiness
-	if r.stage == stageRetrying || slices.ContainsFunc(r.untried, func(e *entry) bool { return e.trial.isRunning() }) {
+	if r.stage == stageRetrying || slices.ContainsFunc(r.untried, func(e *entry) bool { return e.probation.isRunning() }) {
 		return
 	}
 	for _, e := range r.untried {

@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs'
 import { toolOptions, wrongUsage } from '../harness/tool-options.js'
-import { runDirectory, type Verdict } from './run.js'
+import { type CaseResult, runDirectory } from './run.js'
 
-function line({ file, directives, failure, isOther }: Verdict): string {
+function line({ file, directives, failure, isOther }: CaseResult): string {
   if (isOther) return `skip  ${file}: no transcript`
   if (!failure) return `ok    ${file} (${directives})`
   return [`FAIL  ${file}:${failure.line} ${failure.command}`, ...failure.difference.map((d) => `        ${d}`)].join(

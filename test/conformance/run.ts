@@ -5,7 +5,7 @@ import { difference, differenceOfState } from './meaning.js'
 import { ConfChangeTable, runQuorumRow } from './tables.js'
 import { type Directive, parseTranscript } from './transcript.js'
 
-export interface Verdict {
+export interface CaseResult {
   readonly file: string
   readonly directives: number
   /** Of the first directive that differs; undefined if none does. */
@@ -36,7 +36,7 @@ function runnerFor(first: Directive): Runner {
 }
 
 /** Runs one transcript until it differs. */
-export function runTranscript(file: string, text: string): Verdict {
+export function runTranscript(file: string, text: string): CaseResult {
   if (!/^----$/m.test(text)) return { file, directives: 0, isOther: true }
   const directives = directivesOf(text)
   if (typeof directives === 'string')
@@ -76,5 +76,5 @@ export function transcriptsBelow(directory: string): string[] {
     .sort()
 }
 
-export const runDirectory = (directory: string): Verdict[] =>
+export const runDirectory = (directory: string): CaseResult[] =>
   transcriptsBelow(directory).map((name) => runTranscript(name, readFileSync(join(directory, name), 'utf8')))

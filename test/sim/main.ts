@@ -2,7 +2,7 @@
 
 import { numberOption, toolOptions } from '../harness/tool-options.js'
 import { addMeetings, meetingsTable, noMeetings } from './encounters.js'
-import { type Verdict, World } from './world.js'
+import { type RunResult, World } from './world.js'
 
 const help = `npm run sim [-- OPTIONS]
 
@@ -69,14 +69,14 @@ for (; totals.seeds < seedsMax && performance.now() - beganAt < secondsMax * 1_0
 }
 report()
 
-function add(verdict: Verdict): void {
+function add(verdict: RunResult): void {
   totals.seeds++
   for (const key of ['operations', 'deliveries', 'elections', 'faults', 'entries', 'changes', 'virtualMs'] as const)
     totals[key] += verdict[key]
   addMeetings(meetings, verdict.meetings)
 }
 
-function fail(verdict: Verdict, failure: Error): never {
+function fail(verdict: RunResult, failure: Error): never {
   for (const line of verdict.tail.slice(-Number(values.tail))) console.error(line)
   console.error(failure.stack)
   report()

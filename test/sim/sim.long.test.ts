@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { type Verdict, World, type WorldOptions } from './world.js'
+import { type RunResult, World, type WorldOptions } from './world.js'
 
-const run = (seed: number, plan: WorldOptions['plan'] = {}): Promise<Verdict> =>
+const run = (seed: number, plan: WorldOptions['plan'] = {}): Promise<RunResult> =>
   new World({ seed, plan: { chaosMs: 4_000, clients: 3, sessions: 4, ...plan } }).run()
 
 describe('a world', () => {

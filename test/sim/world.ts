@@ -36,7 +36,7 @@ export interface WorldOptions {
   readonly print?: (line: string) => void
 }
 
-export interface Verdict {
+export interface RunResult {
   readonly seed: number
   readonly digest: string
   readonly operations: number
@@ -171,7 +171,7 @@ export class World {
     })
   }
 
-  async run(): Promise<Verdict> {
+  async run(): Promise<RunResult> {
     try {
       await this.#live()
     } catch (error) {
@@ -329,7 +329,7 @@ export class World {
     )
   }
 
-  #verdict(): Verdict {
+  #verdict(): RunResult {
     const { trace, raft, time, network, encounters, failure } = this.#keepers
     const sum = <T>(from: readonly T[], of: (one: T) => number) => from.reduce((total, one) => total + of(one), 0)
     return {

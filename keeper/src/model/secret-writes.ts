@@ -3,7 +3,7 @@
 import type { Sealed } from '../base/sealing.js'
 import type { StoreReader } from '../store/types.js'
 import { readRecord, type Stored } from './read.js'
-import type { ChangedSecret, Verdict } from './records/config.js'
+import type { ChangedSecret, Decision } from './records/config.js'
 import { type RetiredRecord, type SecretRecord, withRetired } from './records/secret.js'
 import { recordKey } from './records.js'
 import { type Rollout, readRollouts } from './rollout/record.js'
@@ -40,7 +40,7 @@ export function writeSecret(
   writes: Writes,
   view: SecretsView,
   { name, value, repeats }: Pick<ChangedSecret, 'name' | 'repeats'> & { readonly value: SealedValue | undefined },
-  { author, reason, wallMs, changeSet }: Verdict & { readonly changeSet: string },
+  { author, reason, wallMs, changeSet }: Decision & { readonly changeSet: string },
 ): ChangedSecret {
   const before = view.secret(name)
   const key = recordKey(view.namespace, 'secret', name)

@@ -186,7 +186,7 @@ export class Client {
     const withValue = entries.filter((entry) => entry.held)
     const { swapper } = this.applier
     listener.enqueue(round, swapper.track(withValue))
-    const reopened = swapper.trials.reopen(withValue)
+    const reopened = swapper.probations.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
     // The callback may end the process, so the file must lose the value first.
     if (this.#deps.catchUp) this.#deps.catchUp(reopened, call)

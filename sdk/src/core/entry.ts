@@ -50,7 +50,7 @@ export class Entry {
   isForWorkers = false
   /** A push has brought `held`. */
   isPushed = false
-  /** The value for a start without keepers: the last one whose callbacks completed. See `Trials`. */
+  /** The value for a start without keepers: the last one whose callbacks completed. See `Probations`. */
   good: SavedVersion | undefined
   /** Set until the config gets its next value, in this run or a later one. */
   refusedWith: RefusedWith | undefined

@@ -10,13 +10,13 @@ import type { ConfigVersion, Position, Reported } from './config-version.js'
 import type { Entry, Prepared } from './entry.js'
 import type { FeedDeps } from './feed.js'
 import { type Change, type Done, GIVEN_UP, type Outcome, type Round } from './listener.js'
+import { type CallbacksEnd, Probations } from './probations.js'
 import { Readiness } from './readiness.js'
-import { Trials, type Verdict } from './trials.js'
 
 type Finish = (failures: readonly string[], isGivenUp: boolean) => void
 
 export class Swapper implements Swapping {
-  readonly trials: Trials
+  readonly probations: Probations
   readonly readiness: Readiness
   readonly #deps: FeedDeps
   readonly #acks: Acks
@@ -27,10 +27,10 @@ export class Swapper implements Swapping {
   #idleWaiters: (() => void)[] = []
 
   constructor(deps: FeedDeps, acks: Acks) {
-    this.trials = new Trials(deps)
+    this.probations = new Probations(deps)
     this.readiness = new Readiness({
       ...deps,
-      isBusy: (entry) => this.trials.isRunning(entry),
+      isBusy: (entry) => this.probations.isRunning(entry),
       report: (entries) => acks.values(entries),
     })
     this.#deps = deps
@@ -154,7 +154,7 @@ export class Swapper implements Swapping {
     const hasFailed = failures.length > 0
     const reason = failures.join('; ')
     for (const entry of current) {
-      const mayLack = entry.isLacking || (hasFailed && this.trials.isOpening(entry))
+      const mayLack = entry.isLacking || (hasFailed && this.probations.isOpening(entry))
       entry.isLacking = mayLack && configs.isLacking(entry.name)
       // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
       if (entry.reported === 'rejected') continue
@@ -203,15 +203,15 @@ export class Swapper implements Swapping {
     return cancel
   }
 
-  /** Begins the trial of swapped values. Call the result with the outcomes of all their callbacks. */
+  /** Begins the probation of swapped values. Call the result with the outcomes of all their callbacks. */
   #begin(swaps: readonly Prepared[], finish: Finish): (outcomes: readonly Outcome[]) => void {
     const entries = swaps.map(({ entry }) => entry)
-    const endTrial = this.trials.begin(entries)
+    const endProbation = this.probations.begin(entries)
     this.#inProgress++
     return (outcomes) => {
       const failures = outcomes.filter((outcome) => typeof outcome === 'string')
       const isGivenUp = outcomes.includes(GIVEN_UP)
-      endTrial(verdictOf(failures.length > 0, isGivenUp))
+      endProbation(callbacksEndOf(failures.length > 0, isGivenUp))
       this.readiness.calledBack(entries)
       finish(failures, isGivenUp)
       if (--this.#inProgress > 0) return
@@ -222,7 +222,7 @@ export class Swapper implements Swapping {
 
 const asSwapped = ({ entry, late }: Pick<Prepared, 'entry' | 'late'>): Prepared => ({ entry, held: entry.held, late })
 
-function verdictOf(hasFailed: boolean, isGivenUp: boolean): Verdict {
+function callbacksEndOf(hasFailed: boolean, isGivenUp: boolean): CallbacksEnd {
   if (isGivenUp) return 'given up'
   return hasFailed ? 'failed' : 'completed'
 }

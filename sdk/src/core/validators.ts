@@ -99,7 +99,7 @@ function refusalOf(result: unknown, value: unknown, validate: object): string | 
   if (Array.isArray(result)) return isError(result[0]) ? messageOf(result[0]) : undefined
   const { success, error, issues }: { success?: unknown; error?: unknown; issues?: unknown } = result
   const reason = isError(error) ? messageOf(error) : textOf(issues)
-  // If the config value has such a key itself, the result may be a copy of the value, and not a library's verdict.
+  // If the config value has such a key itself, the result may be a copy of the value, and not a library's result.
   if (reason !== '' && !has(value, 'error') && !has(value, 'issues')) return reason
   return success === false && !has(value, 'success') ? 'validate answered { success: false }' : undefined
 }

@@ -30,8 +30,7 @@ export class Credentials {
   #newest: Credential
   /** That of the last welcomed stream. */
   #accepted: Credential | undefined
-  /** The last renewal. */
-  #trial: { readonly of: Credential; readonly atMs: number } | undefined
+  #lastRenewal: { readonly of: Credential; readonly atMs: number } | undefined
   #wasNewestDialled = false
   #checkedAtMs = 0
 
@@ -63,9 +62,11 @@ export class Credentials {
     this.#checkedAtMs = nowMs
     const newest = this.#read(false)
     const wasTried =
-      this.#trial && isSame(newest, this.#trial.of) && nowMs - this.#trial.atMs < limits.credentialRetryMs
+      this.#lastRenewal &&
+      isSame(newest, this.#lastRenewal.of) &&
+      nowMs - this.#lastRenewal.atMs < limits.credentialRetryMs
     if (isSame(newest, this.#accepted) || wasTried) return false
-    this.#trial = { of: newest, atMs: nowMs }
+    this.#lastRenewal = { of: newest, atMs: nowMs }
     return true
   }
 

@@ -26,7 +26,7 @@ const SLOW_CHANGE_MS = 60_000
 const ROOMS = 3
 const roomFiles = (n: number) => version(n, `rollout: { watch: 2s }\ndeploy: { count: ${ROOMS}, command: [room, v1] }`)
 
-export interface AilingVerdict {
+export interface AilingResult {
   readonly figures: Readonly<Record<string, number>>
   readonly failure: Error | undefined
   readonly digest: string
@@ -52,7 +52,7 @@ export class AilingWorld {
     this.#bystanders = new Bystanders(this.#scene, { areGatesHealthy: !this.#ailment.hitsGates })
   }
 
-  async run(): Promise<AilingVerdict> {
+  async run(): Promise<AilingResult> {
     const { keepers } = this.#scene
     await this.#live().catch((error) => keepers.fail(error))
     endAsyncContexts()

@@ -20,7 +20,7 @@ export interface Call<Op> {
   readonly returnedAt: number
 }
 
-export interface Verdict<Op> {
+export interface Linearization<Op> {
   readonly linearizable: boolean
   /** Of an illegal history: the longest run of operations that makes sense, and the calls that could not follow it. */
   readonly longest: readonly Op[]
@@ -61,7 +61,7 @@ class Taken {
 }
 
 /** Judges one part. Operations whose outcome is unknown need not happen: give them a model step that always fits. */
-export function checkPart<State, Op>(model: Model<State, Op>, calls: readonly Call<Op>[]): Verdict<Op> {
+export function checkPart<State, Op>(model: Model<State, Op>, calls: readonly Call<Op>[]): Linearization<Op> {
   const { head, known } = listOf(calls)
   const taken = new Taken(calls.length)
   const seen = new Set<string>()
@@ -118,7 +118,7 @@ export function checkParts<State, Op>(
   model: Model<State, Op>,
   calls: readonly Call<Op>[],
   partOf: (op: Op) => string,
-): Verdict<Op> {
+): Linearization<Op> {
   const parts = new Map<string, Call<Op>[]>()
   for (const call of calls) {
     const name = partOf(call.op)

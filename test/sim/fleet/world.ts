@@ -28,7 +28,7 @@ export interface FleetWorldOptions {
   readonly print?: (line: string) => void
 }
 
-export interface FleetVerdict {
+export interface FleetResult {
   readonly digest: string
   /** How much happened, by its name in a report. */
   readonly counts: Readonly<Record<string, number>>
@@ -90,7 +90,7 @@ export class FleetWorld {
     killBetweenWrites(stage, this.#plan.killShare)
   }
 
-  async run(): Promise<FleetVerdict> {
+  async run(): Promise<FleetResult> {
     const { keepers } = this.#fleet
     const lived = this.#plan.sweeps ? withoutSpareRecords(() => this.#live()) : this.#live()
     await lived.catch((error) => keepers.fail(error))

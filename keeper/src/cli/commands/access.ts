@@ -33,10 +33,10 @@ export function accessCommand(): Command {
     .addHelpText('after', `\nExamples:\n${checkExamples}`)
     .action(
       withContext<object, [string, string, string | undefined]>(async ({ client, output }, [who, action, name]) => {
-        const verdict = await client.call('access', 'Check', { who, action, name })
-        if (output.json) output.value(verdict)
-        else output.line(`${verdict.allowed ? 'yes' : 'no'} · ${verdict.reason}`)
-        return verdict.allowed ? 0 : 1
+        const answer = await client.call('access', 'Check', { who, action, name })
+        if (output.json) output.value(answer)
+        else output.line(`${answer.allowed ? 'yes' : 'no'} · ${answer.reason}`)
+        return answer.allowed ? 0 : 1
       }),
     )
   return new Command('access')

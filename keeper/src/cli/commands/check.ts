@@ -48,7 +48,7 @@ Each file _keeper/tests/*.yaml is a list of tests:
         printCompilerDiagnostics(output, found, dir)
         const errors = found.filter((one) => one.severity === 'error').length
         const configs = compiled.configs.filter(({ name }) => name !== SETTINGS_CONFIG).length
-        printVerdict(output, configs, tests, errors)
+        printSummary(output, configs, tests, errors)
         return errors === 0 ? ExitCode.done : ExitCode.invalidConfig
       }),
     )
@@ -78,7 +78,7 @@ async function testFiles(dir: string): Promise<SourceFile[]> {
     .map(({ path, bytes }) => ({ path: `_keeper/${path}`, bytes }))
 }
 
-function printVerdict(output: Output, configs: number, tests: TestReport, errors: number): void {
+function printSummary(output: Output, configs: number, tests: TestReport, errors: number): void {
   if (output.json) {
     output.value({ ok: errors === 0, configs, errors, tests: { run: tests.run, failed: tests.failed } })
   } else if (errors > 0) {

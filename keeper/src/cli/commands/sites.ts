@@ -135,9 +135,9 @@ function notesOf(
 ): string[] {
   const { output } = several
   const answered = sites.filter((row): row is AnsweredSite => !('error' in row))
-  const ofChanges = changes.flatMap(({ changeSet, subject, author, reason, isOnTrial, sites: stages }) => [
+  const ofChanges = changes.flatMap(({ changeSet, subject, author, reason, isUndecided, sites: stages }) => [
     paint(output, 'yellow', `change ${changeSet} of ${subject} by ${author}${reason && `: ${oneLine(reason)}`}`),
-    `  ${stagesText(stages)}${isOnTrial ? ` · keeper undo ${changeSet} --site ${several.nameOf()}` : ''}`,
+    `  ${stagesText(stages)}${isUndecided ? ` · keeper undo ${changeSet} --site ${several.nameOf()}` : ''}`,
   ])
   const problems = answered.flatMap(({ site, worst }) =>
     worst.map(({ kind, title }) => ({ site, text: oneLine(`${kind}: ${title}`) })),

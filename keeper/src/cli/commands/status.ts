@@ -11,7 +11,7 @@ import { type Context, withContext } from '../context.js'
 import { printConfigs } from '../output/config-table.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { sitesVerdict, statusVerdict, verdictLine } from '../output/status-verdict.js'
+import { headlineText, sitesHeadline, statusHeadline } from '../output/status-headline.js'
 import {
   type Activity,
   hasLeader,
@@ -72,7 +72,7 @@ async function showStatus(context: Context, options: StatusOptions): Promise<num
 async function showOnTerminal(context: Context, options: StatusOptions): Promise<number> {
   const output = wrapping(context.output)
   const reading = await readSoundKeeper(context).catch((thrown: unknown) => asKeeperError(thrown))
-  output.line(verdictLine(output, statusVerdict(reading)))
+  output.line(headlineText(output, statusHeadline(reading)))
   printReading(output, reading, options)
   const outcome = outcomeOf(reading, options)
   if (!(outcome instanceof KeeperError)) return outcome
@@ -100,12 +100,12 @@ async function showSites(several: Several, options: StatusOptions): Promise<numb
     })),
   )
   const output = wrapping(several.output)
-  output.line([verdictLine(output, sitesVerdict(sites)), ''])
+  output.line([headlineText(output, sitesHeadline(sites)), ''])
   const codes = sites.map(({ name, reading }) => {
-    const verdict = statusVerdict(reading)
+    const headline = statusHeadline(reading)
     const atSite = { ...output, siteOption: siteOption({ name }) + output.siteOption }
-    const isDetailed = verdict.level !== 'OK' || options.all || options.verbose
-    output.line(`${paint(output, 'bold', `site ${name}`)} · ${verdictLine(atSite, verdict)}`)
+    const isDetailed = headline.level !== 'OK' || options.all || options.verbose
+    output.line(`${paint(output, 'bold', `site ${name}`)} · ${headlineText(atSite, headline)}`)
     if (isDetailed) printReading(atSite, reading, options)
     const outcome = outcomeOf(reading, options)
     if (outcome instanceof KeeperError)

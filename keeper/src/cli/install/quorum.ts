@@ -4,7 +4,7 @@ import type { MemberStatus__Output } from '@keeper/proto'
 
 export type Member = Pick<MemberStatus__Output, 'name' | 'role' | 'active' | 'match'>
 
-export type Verdict =
+export type RestartSafety =
   | { readonly kind: 'safe'; readonly staying: readonly string[] }
   /** Even with all others up, the cluster has no quorum without this keeper. */
   | { readonly kind: 'too-few'; readonly voters: number }
@@ -14,7 +14,7 @@ export type Verdict =
  * `index` is an entry that was written for this check. A voter counts only if it has stored that entry, because the
  * leader calls a dead member active for a while.
  */
-export function judgeRestart(members: readonly Member[], own: string, index: number): Verdict {
+export function judgeRestart(members: readonly Member[], own: string, index: number): RestartSafety {
   const voters = members.filter(({ role }) => role === 'leader' || role === 'follower')
   const others = voters.filter(({ name }) => name !== own)
   const quorum = Math.floor(voters.length / 2) + 1

@@ -62,13 +62,11 @@ export class Turn {
       const { members } = await this.#client.call('members', 'List', {})
       // The lock was just written, so the newest entry is at least that one.
       index ??= Math.max(...members.map(({ match }) => Number(match)))
-      const verdict = judgeRestart(members, this.#keeper.name, index)
-      if (verdict.kind === 'safe') return { result: verdict.staying }
-      if (verdict.kind === 'at-risk')
-        return { pending: `the quorum needs this keeper, because no write reaches ${verdict.missing.join(', ')}` }
-      throw refusal(
-        `a cluster of ${verdict.voters} has no quorum without it, so writes pause and slot holders may stop`,
-      )
+      const safety = judgeRestart(members, this.#keeper.name, index)
+      if (safety.kind === 'safe') return { result: safety.staying }
+      if (safety.kind === 'at-risk')
+        return { pending: `the quorum needs this keeper, because no write reaches ${safety.missing.join(', ')}` }
+      throw refusal(`a cluster of ${safety.voters} has no quorum without it, so writes pause and slot holders may stop`)
     }
     const staying = await this.#waitFor(limits.installCheckMs, look)
     this.#operator.tell(`${staying.join(', ')} keep the quorum`)

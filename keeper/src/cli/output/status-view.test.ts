@@ -7,7 +7,7 @@ import { problemOf } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { printConfigs } from './config-table.js'
 import { createOutput } from './output.js'
-import { sitesVerdict, statusVerdict, verdictLine } from './status-verdict.js'
+import { headlineText, sitesHeadline, statusHeadline } from './status-headline.js'
 import { firstLines, noActivity, statusLines } from './status-view.js'
 import { wrapping } from './wrapping.js'
 
@@ -130,12 +130,12 @@ test.each([
   [/^NOTICE.*applied push/, { listed: { configs: [{ ...config, applied: 1 }] } }],
   [/^NOTICE.*room is stopped/, { status: { stopped: [{ name: 'push/room' }] } }],
 ])('the first line on a terminal is %s', (line, given) => {
-  expect(verdictLine({ ...output, siteOption: ' --site bj' }, statusVerdict(readingOf(given)))).toMatch(line)
+  expect(headlineText({ ...output, siteOption: ' --site bj' }, statusHeadline(readingOf(given)))).toMatch(line)
 })
 
 test('several sites are OK only if each one is', () => {
   const line = (...readings) =>
-    verdictLine(output, sitesVerdict(readings.map((reading, at) => ({ name: `s${at}`, reading }))))
+    headlineText(output, sitesHeadline(readings.map((reading, at) => ({ name: `s${at}`, reading }))))
   expect(line(readingOf(), readingOf())).toBe('OK: no problems at 2 sites')
   expect(line(readingOf(), timeout)).toBe('UNKNOWN: at s1')
   expect(line(timeout, readingOf({ problems: [described('quota')] }))).toBe('PROBLEMS: at s1 · UNKNOWN at s0')

@@ -58,7 +58,7 @@ export const hasLeader = ({ noLeaderSinceMs }: StatusResponse__Output): boolean 
 export const lacksLeader = ({ status, problems }: StatusReading): boolean =>
   !hasLeader(status) || problems.some(({ kind }) => kind === 'no-leader')
 
-/** The lines between the verdict and the table of configs. Scripts read the piped form, so it must not change. */
+/** The lines between the headline and the table of configs. Scripts read the piped form, so it must not change. */
 export function statusLines(
   output: Output,
   reading: StatusReading,

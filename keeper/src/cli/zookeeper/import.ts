@@ -110,8 +110,8 @@ async function dryRun(setup: Setup): Promise<number> {
     output.value({ root: subtree.root, dryRun: true, nodes, ephemerals: copy.ephemerals.length, findings })
   else {
     printAll(output, findings)
-    const verdict = refusal ? `it would be refused (${refusal.code})` : `${counted(nodes, 'node')} would be copied`
-    output.line(`zookeeper ${place.text} · dry run · ${verdict}`)
+    const summary = refusal ? `it would be refused (${refusal.code})` : `${counted(nodes, 'node')} would be copied`
+    output.line(`zookeeper ${place.text} · dry run · ${summary}`)
   }
   return refusal?.kind.exit ?? ExitCode.done
 }

@@ -58,14 +58,14 @@ export function lacksOf(file: SitesFile, overview: Overview, all: readonly FullR
   })
 }
 
-/** A change that is still on trial is left to its waves. */
+/** A change that is still undecided is left to its waves. */
 function namesLacked(
   file: SitesFile,
   { sites, changes }: Overview,
   own: FullReading,
   all: readonly FullReading[],
 ): Record<Lack['kind'], string[]> {
-  const isDue = (subject: string): boolean => !changes.some((one) => one.isOnTrial && one.subject === subject)
+  const isDue = (subject: string): boolean => !changes.some((one) => one.isUndecided && one.subject === subject)
   const old = oldSecrets(setsOf(own), all.map(setsOf))
   const { undos, reverted } = takenBackElsewhere(own, all, old)
   const isBehind = ({ source, behind, state }: SourceState): boolean =>

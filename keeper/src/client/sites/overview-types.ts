@@ -60,7 +60,7 @@ export interface Spread {
   readonly author: string
   readonly reason: string
   /** Its waves have not ended, and it is parked, rolls out or is watched. */
-  readonly isOnTrial: boolean
+  readonly isUndecided: boolean
   /** In the order of the waves. */
   readonly sites: readonly SiteStage[]
 }

@@ -209,8 +209,8 @@ function changesOnTheirWay(
   return [...groupBy(open, subjectOf).values()].flatMap(([newest]) => {
     const spread = spreadOf(choice, readings, newest)
     const stages = new Set(spread.sites.map(({ stage }) => stage))
-    const isOnTrial = !histories.some((history) => standingOf(history, newest.id).set?.waveEnded)
-    if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return { ...spread, isOnTrial }
+    const isUndecided = !histories.some((history) => standingOf(history, newest.id).set?.waveEnded)
+    if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return { ...spread, isUndecided }
     const isUneven = stages.has('live') && (stages.has('absent') || stages.has('undone') || stages.has('rejected'))
     // The row of a site says that it lacks an older change of a source. No row has secrets.
     const isShown = newest.secret
@@ -250,7 +250,7 @@ export function spreadOf({ file, sites }: Chosen, readings: Readings, change: De
     subject: subjectOf(change) ?? change.action,
     author: change.author,
     reason: change.reason,
-    isOnTrial: false,
+    isUndecided: false,
     sites: file.waves.flatMap((wave, at) => wave.filter(isChosen).map((site) => stageAt(site, at + 1))),
   }
 }

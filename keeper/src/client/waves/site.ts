@@ -51,10 +51,13 @@ export function failureIn({ stage, later, parked }: Standing): string | undefine
   return `${later?.author === KEEPER_AUTHOR ? 'went back' : `undone by ${later?.author}`}${because(later?.reason)}`
 }
 
-type Verdict = Pick<ChangeVerdict__Output, 'state' | 'cause' | 'reason' | 'role' | 'fate' | 'revision' | 'watchLeftMs'>
+type SiteVerdict = Pick<
+  ChangeVerdict__Output,
+  'state' | 'cause' | 'reason' | 'role' | 'fate' | 'revision' | 'watchLeftMs'
+>
 
 /** Keepers give no verdict outside the default namespace, and none on a change set from before they stored any. */
-const verdictOfCounts = (view: FollowView__Output): Verdict => ({
+const verdictOfCounts = (view: FollowView__Output): SiteVerdict => ({
   state: view.enough ? 'good' : 'pending',
   reason: summary(view),
   role: '',
@@ -67,7 +70,7 @@ const verdictOfCounts = (view: FollowView__Output): Verdict => ({
 /** What a site has said last. With `isEarly` its goal is reached, but its rollout goes on. */
 export interface Said {
   readonly view: FollowView__Output
-  readonly verdict: Verdict
+  readonly verdict: SiteVerdict
   readonly isEarly: boolean
 }
 
@@ -338,7 +341,7 @@ export class WaveSite {
   }
 
   /** For a verdict that is not `good`. Only the change's own failure takes it back. */
-  async #stopFor({ earlier, keep }: Followed, view: FollowView__Output, verdict: Verdict): Promise<Stop> {
+  async #stopFor({ earlier, keep }: Followed, view: FollowView__Output, verdict: SiteVerdict): Promise<Stop> {
     const { state, cause, role, reason } = verdict
     // A keeper of 0.14.0 names no revision.
     const named = earlier.filter(({ revision }) => revision === verdict.revision)

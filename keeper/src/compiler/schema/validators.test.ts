@@ -21,7 +21,7 @@ function schemaOf(random, depth) {
 
 const values = [1, 2, 'x', [], [1, 'x'], {}, { a: 1 }, { a: 'x', b: 2 }, { a: { a: 2 }, c: 1 }, { b: {} }]
 
-test('both validators agree with a plain Ajv in verdict and defaults, and the full one in errors', () => {
+test('both validators agree with a plain Ajv in result and defaults, and the full one in errors', () => {
   const options = { allErrors: true, useDefaults: true, strict: false, logger: false }
   const [plain, thrifty] = [new Ajv(options), new Ajv({ ...options, ...thriftyOptions }).addKeyword(quietKeyword)]
   const random = seededRandom(1)

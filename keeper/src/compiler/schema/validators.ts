@@ -27,7 +27,7 @@ export const quietKeyword: KeywordDefinition = {
 }
 
 export interface Validators {
-  /** Fills in the same defaults and gives the same verdict as `full`, but no usable errors. */
+  /** Fills in the same defaults and gives the same result as `full`, but no usable errors. */
   readonly quiet: ValidateFunction
   /** It is compiled at the first call. */
   full(): ValidateFunction

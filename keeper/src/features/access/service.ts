@@ -35,12 +35,16 @@ export function accessService(member: Member, gate: AccessGate, tokens: Tokens, 
     ),
     Check: calls.unary(async (request, { signal }) => {
       await member.linearizableRead({ signal })
-      return verdict(gate, tokens, request)
+      return accessAnswer(gate, tokens, request)
     }),
   }
 }
 
-function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckAccessRequest__Output): AccessVerdict {
+function accessAnswer(
+  gate: AccessGate,
+  tokens: Tokens,
+  { who, action, name }: CheckAccessRequest__Output,
+): AccessVerdict {
   const permission = permissions.find((one) => one === action)
   if (!permission) throw new KeeperError('E_INVALID_ARGUMENT', `action: expected one of ${permissions.join(', ')}`)
   if (!/^(?:token|cert|role):./.test(who) && !isPortPrincipal(who))

@@ -217,10 +217,10 @@ test('a source that a line names is only for those with that name', async () => 
   expect(await get('mail', '_shared/redis')).toMatchObject({ addr: 'm' })
   await expect(get('chat', '_shared/redis@mail')).rejects.toMatchObject(denied)
   await expect(apply('chat', 'mine', team('mail', 'c'), { takeover: true })).rejects.toThrow('publish on source:mail')
-  const verdicts = ['mail', 'push'].flatMap((who) =>
+  const answers = ['mail', 'push'].flatMap((who) =>
     ['source:mail', 'source:push'].map((name) =>
       call('admin', 'access', 'Check', { who: `token:${who}`, action: 'publish', name }),
     ),
   )
-  expect((await Promise.all(verdicts)).map(({ allowed }) => allowed)).toEqual([true, false, false, true])
+  expect((await Promise.all(answers)).map(({ allowed }) => allowed)).toEqual([true, false, false, true])
 })

@@ -70,10 +70,10 @@ export interface ReleaseRequest extends Requested {
 }
 
 /** The decision on a parked change set. */
-export interface VerdictRequest extends Requested {
+export interface DecisionRequest extends Requested {
   /** An id or an id prefix. */
   readonly id: string
-  /** As `Verdict.stops`. */
+  /** As `Decision.stops`. */
   readonly stop?: boolean
   readonly author: string
   readonly reason: string

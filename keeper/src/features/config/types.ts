@@ -12,12 +12,12 @@ import type {
   ChangeSetRecord,
   Checkout,
   ConfigRecord,
+  Decision,
   Guard,
   HoldRecord,
   ParkedIntervention,
   PendingRecord,
   SourceRecord,
-  Verdict,
 } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
@@ -169,7 +169,7 @@ export interface PublishOptions {
   /** The owners of the prefixes when the request arrived. A takeover takes prefixes only from these owners. */
   readonly seen?: Owners
   /** The approval, if the change set was parked. */
-  readonly approved?: Verdict
+  readonly approved?: Decision
   /** True if the change set was approved while it waited for another rollout. All processes then get it at once. */
   readonly beside?: boolean
   /** This undo takes back a change in waves that has failed. It counts as the revert of a rollout does. */

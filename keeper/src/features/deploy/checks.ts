@@ -15,7 +15,7 @@ import type { DeployedInstance, Fleet } from './fleet.js'
 import { PortAllocator, portsOf } from './port-allocator.js'
 import type { Release } from './roles.js'
 
-export type Verdict =
+export type HostFitness =
   | { readonly state: 'able' }
   | { readonly state: 'pending'; readonly askedWallMs: number }
   /** `isCommand` is true if the only fault is a missing command. */
@@ -73,7 +73,7 @@ export class HostChecks {
   }
 
   /** Decides whether the host can run the release. It requests a preflight, unless a fault is known already. */
-  verdict(host: string, instance: DeployedInstance, { program, revision }: Release): Verdict {
+  fitness(host: string, instance: DeployedInstance, { program, revision }: Release): HostFitness {
     const { abilities, preflights, hosts, nowMs } = this.#fleet
     const known = this.knownFault(host, instance, program)
     if (known) return { state: 'unable', why: known }

@@ -1,7 +1,7 @@
 /**
  * Decides where the instances of one role go, and when one must leave its host. It does no I/O.
  * - A *pin* ties an instance to the host with its data folder. A program with `data` has such a folder.
- * - A *preflight* is an agent's dry run of a program. `HostChecks.verdict` requests one and returns the result.
+ * - A *preflight* is an agent's dry run of a program. `HostChecks.fitness` requests one and returns the result.
  * - A *release* is a program with the revision of its role file.
  * - A *job* is an instance that runs on a schedule.
  * - The *fleet* is the current state of all hosts and instances. `Spread` chooses among the hosts.
@@ -14,7 +14,7 @@ import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import type { HostChecks, Verdict } from './checks.js'
+import type { HostChecks, HostFitness } from './checks.js'
 import { Evidence, failureOf, hostsLeft } from './failing.js'
 import type { DeployedInstance, Fleet, Placed } from './fleet.js'
 import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
@@ -164,7 +164,7 @@ export class Moves {
   }
 
   /** Can the instance's host run `next`? A preflight is requested only if a running process would be stopped for it. */
-  check(instance: Placed, next: Release): Verdict {
+  check(instance: Placed, next: Release): HostFitness {
     const { host, program } = instance.placement
     // The running process holds its ports. So check the ports too only if the new program has other needs.
     const needsChanged = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
@@ -173,9 +173,9 @@ export class Moves {
       : this.#checks.faultBesidePorts(host, instance.path, next.program)
     if (why) return { state: 'unable', why }
     if (!needsChanged || currentRun(instance)?.state !== 'running') return { state: 'able' }
-    const verdict = this.#checks.verdict(host, instance, next)
-    if (verdict.state !== 'unable') this.#checks.take(host, instance.path, next.program)
-    return verdict
+    const fitness = this.#checks.fitness(host, instance, next)
+    if (fitness.state !== 'unable') this.#checks.take(host, instance.path, next.program)
+    return fitness
   }
 
   /** Whether a job's next run may be on its current host. A job with data runs there even if the host is drained. */
@@ -196,7 +196,7 @@ export class Moves {
     if (!hasFailed || !this.#hasOtherHost(instance)) return false
     const isBetter =
       this.#jobsBetterElsewhere.get(instance) ??
-      (this.#checks.verdict(host, instance, instance.placement).state === 'unable' &&
+      (this.#checks.fitness(host, instance, instance.placement).state === 'unable' &&
         this.elsewhere(instance).host !== '')
     this.#jobsBetterElsewhere.set(instance, isBetter)
     return isBetter
@@ -221,7 +221,7 @@ export class Moves {
     // The hosts that the instance has already left because of this failure.
     const left = hostsLeft(instance, failure)
     // If the process could not even be launched, a preflight on its own host tells whether the host is the cause.
-    const own = failure.isAtStart ? this.#checks.verdict(host, instance, placement) : undefined
+    const own = failure.isAtStart ? this.#checks.fitness(host, instance, placement) : undefined
     if (own?.state === 'unable') {
       const choice = this.elsewhere(instance)
       if ('why' in choice) return { wait: choice.why }

@@ -149,14 +149,14 @@ export class Spread {
       const known = this.#checks.knownFault(host, instance, release.program)
       // With only one host and nothing to lose, skip the preflight: the real start shows the same faults.
       if (!known && (skipsPreflight || (mayFail && hosts.length === 1))) return { host }
-      const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, instance, release)
-      if (verdict.state === 'able') return { host }
-      if (verdict.state === 'pending')
-        return mayFail && nowMs - verdict.askedWallMs > limits.preflightTimeoutMs
+      const fitness = known ? ({ state: 'unable', why: known } as const) : this.#checks.fitness(host, instance, release)
+      if (fitness.state === 'able') return { host }
+      if (fitness.state === 'pending')
+        return mayFail && nowMs - fitness.askedWallMs > limits.preflightTimeoutMs
           ? { host }
           : { host, why: `waits for ${host} to ${program.artefact ? 'fetch and ' : ''}check its program` }
-      if ('isCommand' in verdict) withoutCommand ??= host
-      faults.push([host, verdict.why])
+      if ('isCommand' in fitness) withoutCommand ??= host
+      faults.push([host, fitness.why])
     }
     // A command that no host has is the program's fault. Place it, so that rollouts and `--wait` see `failed`.
     if (mayFail && withoutCommand) return { host: withoutCommand }

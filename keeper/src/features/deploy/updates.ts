@@ -98,11 +98,11 @@ export class Updates {
   #replace(instance: Placed, next: PlacementRecord, wentBackMs: number | undefined): void {
     const draft = this.#draft
     const { host } = instance.placement
-    const verdict = this.#moves.check(instance, next)
-    if (verdict.state === 'able') draft.restart({ instance, next, wentBackMs })
-    else if (verdict.state === 'pending') draft.wait(instance, `${next.why}: waits for ${host} to check it`)
+    const fitness = this.#moves.check(instance, next)
+    if (fitness.state === 'able') draft.restart({ instance, next, wentBackMs })
+    else if (fitness.state === 'pending') draft.wait(instance, `${next.why}: waits for ${host} to check it`)
     else {
-      const fault = `${host} cannot run r${next.revision}: ${verdict.why}`
+      const fault = `${host} cannot run r${next.revision}: ${fitness.why}`
       const choice = this.#moves.elsewhere(instance)
       if (!('why' in choice)) draft.move(instance, { why: fault, movesTo: choice.host })
       else if (choice.isPending) draft.wait(instance, `${fault} · ${choice.why}`)

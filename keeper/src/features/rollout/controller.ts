@@ -6,9 +6,9 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { isAtLastStep, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeParts, writeRollout } from '../../model/rollout/writes.js'
 import { StatusReader } from '../../model/status/read.js'
+import { byPath, Examination, type Judged, worseOf } from '../../model/verdict/examination.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
 import { readWatched, resultOf, writeVerdict } from '../../model/verdict/stored.js'
-import { byPath, type Judged, Trial, worseOf } from '../../model/verdict/trial.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled, termCondition } from '../../runtime/controller.js'
 import type { Tx } from '../../runtime/transact.js'
@@ -30,7 +30,7 @@ export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | '
 interface Watched {
   readonly old: OldProblems
   /** By role. */
-  readonly trials: Map<string, Trial>
+  readonly examinations: Map<string, Examination>
   readonly canary: CanaryWatch
   evaluated: readonly Evaluation[]
 }
@@ -87,17 +87,17 @@ export class RolloutSteps implements Reconciler {
     const round = { store, moment, now, statuses, rows: byPath(rows), rollout, deployments, isComplete }
     const watched: Watched = this.#watched.get(id) ?? {
       old: new OldProblems(store, wallMs),
-      trials: new Map(),
+      examinations: new Map(),
       canary: new CanaryWatch(this.#options.compareCanary, this.#scope),
       evaluated: [],
     }
     this.#watched.set(id, watched)
-    const { old, trials } = watched
+    const { old, examinations } = watched
     const outside = harmOf(old.bystandersOf(store, names, moment.nowMs))
     watched.evaluated = roles.map((part) => {
-      const trial = trials.get(part.role) ?? new Trial(old, { [part.role]: part.errorDoubt })
-      trials.set(part.role, trial)
-      const evaluation = evaluate(trial, part, round, outside)
+      const examination = examinations.get(part.role) ?? new Examination(old, { [part.role]: part.errorDoubt })
+      examinations.set(part.role, examination)
+      const evaluation = evaluate(examination, part, round, outside)
       watched.canary.advance(rollout, part, evaluation.pair, evaluation.progress.goodMs)
       return evaluation
     })
@@ -105,7 +105,7 @@ export class RolloutSteps implements Reconciler {
     const pauseMs = Math.min(intervalMs, limits.rolloutCheckMaxMs)
     const verdict = watched.evaluated.map(({ progress }) => progress.judged).reduce(worseOf)
     const doubting = roles.flatMap((part) => {
-      const errorDoubt = trials.get(part.role)?.errorDoubts[part.role]
+      const errorDoubt = examinations.get(part.role)?.errorDoubts[part.role]
       return !errorDoubt === !part.errorDoubt ? [] : { ...part, errorDoubt }
     })
     if (doubting.length > 0 && verdict.is !== 'bad')

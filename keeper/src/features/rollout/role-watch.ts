@@ -1,4 +1,4 @@
-/** Puts one role of a rollout on trial, and says what its record becomes. No I/O. */
+/** Examines one role of a rollout, and says what its record becomes. No I/O. */
 
 import { briefList } from '../../base/brief-list.js'
 import { type RequestCounts, rateOf } from '../../model/error-periods.js'
@@ -8,9 +8,9 @@ import type { CanaryProfiles, RoleRollout } from '../../model/records/rollout.js
 import { deployedPaths, restartMsOf, roleFileName } from '../../model/role.js'
 import { isAtLastStep, type Rollout, watchOf } from '../../model/rollout/record.js'
 import { type Troubled, troubledOf } from '../../model/status/read.js'
+import type { Examination, Judged } from '../../model/verdict/examination.js'
 import type { Harm } from '../../model/verdict/harm.js'
 import type { Scene, Terms } from '../../model/verdict/look.js'
-import type { Judged, Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
 import { saying } from '../../model/verdict/verdict.js'
 import type { CanaryPair } from '../telemetry/types.js'
@@ -60,7 +60,7 @@ const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 
 /** `outside` is what speaks against the change in other roles. */
-export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside: Harm): Evaluation {
+export function evaluate(examination: Examination, part: RoleRollout, round: Round, outside: Harm): Evaluation {
   const { rollout, deployments, statuses } = round
   const { role, step } = part
   const watchMs = watchOf(part)
@@ -68,13 +68,17 @@ export function evaluate(trial: Trial, part: RoleRollout, round: Round, outside:
     !placement || rollout.isNewProgram(role, placement.revision)
   const hasRoleFile = part.names.includes(roleFileName(role))
   const terms = { ...part, revision: rollout.revision, watchMs, hasProgram, hasRoleFile }
-  const all = trial.hear(round, role, { terms, sightings: sightingsOf(part, round), statuses: statuses.ofRole(role) })
+  const all = examination.hear(round, role, {
+    terms,
+    sightings: sightingsOf(part, round),
+    statuses: statuses.ofRole(role),
+  })
   const { fault, missing } = part.restarts ? deployments.fetching(role) : { missing: [] }
   const brake = deployments.brake() ?? brakeOf(part, all)
   const obstacle = brake === undefined ? delayOf(round.isComplete, step === 0 ? missing : []) : braking(brake, all)
   // A download has its own time limit.
   const isWaiting = missing.length > 0 || part.paused || isControlPaused(round.store)
-  const seen = trial.judge(round, {
+  const seen = examination.judge(round, {
     // A process that exits once is watched a second time.
     deadlineMs: isWaiting ? undefined : 2 * watchMs + restartMsOf(statuses.roleAt(role)),
     witnesses: all,

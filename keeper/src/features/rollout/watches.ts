@@ -5,7 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { changeSetAt } from '../../model/history.js'
 import { readRecords } from '../../model/read.js'
-import type { Verdict } from '../../model/records/config.js'
+import type { Decision } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { namesReachedBy } from '../../model/verdict/concerned.js'
 import { shownVerdict } from '../../model/verdict/shown.js'
@@ -54,7 +54,7 @@ export function isAcceptable(store: StoreReader, revision: number): boolean {
 }
 
 /** Lets a change stay that `isAcceptable`. Throws E_NOT_FOUND, E_PERMISSION. */
-export function writeAccepted(tx: Tx, revision: number, by: Verdict, rights?: Rights): void {
+export function writeAccepted(tx: Tx, revision: number, by: Decision, rights?: Rights): void {
   const watched = readWatched(tx.store, revision)
   const set = changeSetAt(tx.store, revision)
   if (!watched || !set) throw new KeeperError('E_NOT_FOUND', `r${revision} is no change that the keepers watch`)

@@ -1,4 +1,4 @@
-/** Puts a restart or a drain on the same trial as a change. No I/O. */
+/** Examines a restart or a drain in the same way as a change. No I/O. */
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
@@ -9,10 +9,10 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { restartMsOf } from '../../model/role.js'
 import { StatusReader } from '../../model/status/read.js'
 import { hasObeyed } from '../../model/verdict/action.js'
+import { Examination } from '../../model/verdict/examination.js'
 import { OldProblems } from '../../model/verdict/harm.js'
 import type { Scene } from '../../model/verdict/look.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
-import { Trial } from '../../model/verdict/trial.js'
 import { type Finding, runsNothing, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Round, Watch } from './types.js'
@@ -28,7 +28,7 @@ export class ActionWatch implements Watch {
   readonly names = new Set<string>()
   /** Empty for the shortest watch. That goes by the records alone, and so waits for no heartbeat or metric. */
   readonly tracked: ReadonlySet<string>
-  readonly trial: Trial
+  readonly examination: Examination
   readonly #record: VerdictRecord
   readonly #action: WatchedAction
   readonly #sick: ReadonlySet<string>
@@ -38,7 +38,7 @@ export class ActionWatch implements Watch {
     this.#record = record
     this.#action = action
     this.#sick = new Set(action.sick)
-    this.trial = new Trial(new OldProblems(store, record.wallMs), record.errorDoubts)
+    this.examination = new Examination(new OldProblems(store, record.wallMs), record.errorDoubts)
   }
 
   reaches(): boolean {
@@ -66,9 +66,9 @@ export class ActionWatch implements Watch {
     const restartMs = Math.max(0, ...all.map(({ path }) => restartMsOf(scene.statuses.roleAt(path))))
     // Progress extends a process's drain and start, and a job leaves its host only when its attempt has ended.
     const isMoving = all.some((one) => one.placement?.job?.isDue || scene.statuses.of(one).health.state === 'starting')
-    const judged = this.trial.judge(scene, {
+    const judged = this.examination.judge(scene, {
       watchMs,
-      // No values are on trial, so a healthy standby is as good as a holder.
+      // No values have changed, so a healthy standby is as good as a holder.
       witnesses: witnesses.flatMap((one) =>
         one.says === 'well' && runsNothing(one) ? [] : { ...one, isStandby: runsNothing(one) },
       ),
@@ -91,7 +91,7 @@ export class ActionWatch implements Watch {
     const { watchMs, wallMs } = this.#record
     const sick = some.filter(({ path }) => this.#sick.has(path))
     const reached = { delivery: { state: 'has' }, isReached: true, isConcerned: true, reachedMs: wallMs } as const
-    return this.trial.hear(scene, role, {
+    return this.examination.hear(scene, role, {
       sightings: some.map(({ path }) => ({ ...reached, path, wait: waitOf(path) })),
       // Without rows, no metric would ever arrive.
       statuses: new Map(some.map((one) => [one.path, { ...statuses.of(one), ...(!scene.rows && { expected: [] }) }])),
@@ -129,7 +129,7 @@ export class ActionWatch implements Watch {
       : undefined
   }
 
-  /** Why the leader stops waiting, though the trial would go on. */
+  /** Why the leader stops waiting, though the examination would go on. */
   #earlyEnd({ store, moment }: Round, all: readonly Process[], { reason }: Finding): Finding | undefined {
     const { kind, target } = this.#action
     const isResumed = kind === 'drain' && !readRecord(store, DEFAULT_NAMESPACE, 'host', target)?.record.drained

@@ -1,4 +1,4 @@
-/** Finds the processes that a change without steps has reached, of whatever role, and puts it on one trial. No I/O. */
+/** Finds the processes that a change without steps has reached, of whatever role, and examines them together. No I/O. */
 
 import { groupBy } from '../../base/lists.js'
 import { runsWantedProgram } from '../../model/health.js'
@@ -12,12 +12,12 @@ import { deployedPaths, readRole, restartMsOf, roleFileName, roleOfFile } from '
 import { isAtLastStep } from '../../model/rollout/record.js'
 import type { ChangedValue, Delivery, LiveRow } from '../../model/status/row.js'
 import { Concerned, namesReachedBy } from '../../model/verdict/concerned.js'
+import { Examination } from '../../model/verdict/examination.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
 import type { Terms } from '../../model/verdict/look.js'
 import { clearsChange } from '../../model/verdict/outcome.js'
 import type { Watched } from '../../model/verdict/stored.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
-import { Trial } from '../../model/verdict/trial.js'
 import { OVERDUE_MS, type Sighting, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Round, Watch } from './types.js'
@@ -33,7 +33,7 @@ export class ChangeWatch implements Watch {
   readonly id: string
   readonly names: ReadonlySet<string>
   readonly tracked = new Set<string>()
-  readonly trial: Trial
+  readonly examination: Examination
   readonly #watched: Watched
   readonly #concerned: Concerned
   readonly #old: OldProblems
@@ -53,7 +53,7 @@ export class ChangeWatch implements Watch {
     this.#concerned = new Concerned(store, namesReachedBy(store, set), watched.revision)
     this.names = set.undoes === undefined ? this.#concerned.names : new Set()
     this.#old = new OldProblems(store, set.wallMs)
-    this.trial = new Trial(this.#old, watched.record.errorDoubts)
+    this.examination = new Examination(this.#old, watched.record.errorDoubts)
     for (const role of [...this.#concerned.names].flatMap((name) => roleOfFile(name) ?? []))
       for (const path of this.#isStepped(role) ? [] : deployedPaths(role, readRole(store, role).deploy?.count ?? 0))
         this.tracked.add(path)
@@ -73,7 +73,7 @@ export class ChangeWatch implements Watch {
         const process = count ? undefined : statuses.processAt(path)
         return process && (process.live || process.placement || round.rows.has(path))
       })
-      return this.trial.hear(round, role, {
+      return this.examination.hear(round, role, {
         well,
         sightings,
         terms: this.#termsOf(round, role),
@@ -86,7 +86,7 @@ export class ChangeWatch implements Watch {
     const isRestarting = witnesses.some(({ arrival, process }) => arrival === 'awaits-restart' && process.placement)
     const specs = Array.from(this.#roles, (role) => statuses.roleAt(role))
     const graceMs = Math.max(0, ...specs.map((spec) => (isRestarting ? restartMsOf(spec) : spec.startMs)))
-    const judged = this.trial.judge(round, {
+    const judged = this.examination.judge(round, {
       witnesses,
       watchMs: record.watchMs,
       deadlineMs: isSpreading ? undefined : record.watchMs + graceMs,
@@ -118,7 +118,7 @@ export class ChangeWatch implements Watch {
       if (!one.count && (!isWell || hasPast || !one.delivery)) this.tracked.add(one.path)
       else {
         this.tracked.delete(one.path)
-        this.trial.forget(one.path)
+        this.examination.forget(one.path)
       }
     }
   }

@@ -10,6 +10,7 @@ import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
 import { StatusReader } from '../../model/status/read.js'
 import { namesReachedBy } from '../../model/verdict/concerned.js'
+import { byPath, type Judged } from '../../model/verdict/examination.js'
 import {
   isOpen,
   readOpenVerdicts,
@@ -20,7 +21,6 @@ import {
   writeVerdict,
 } from '../../model/verdict/stored.js'
 import { noProgress, rolloutAt, verdictAt, type WatchProgress } from '../../model/verdict/told.js'
-import { byPath, type Judged } from '../../model/verdict/trial.js'
 import { sizeOf } from '../../model/verdict/types.js'
 import { type Reconciler, type Scope, termCondition } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -179,7 +179,7 @@ export class Watches implements Reconciler {
       const found = watched.record.result
         ? this.#laterNews(watched, judged)
         : await this.#firstNews(watched, judged, round, round.now - seen.firstAt)
-      const { errorDoubts } = seen.watch.trial
+      const { errorDoubts } = seen.watch.examination
       const areStored = isDeepStrictEqual(rolesOf(errorDoubts), rolesOf(watched.record.errorDoubts))
       if (found || !areStored) news.set(watched, { ...found, ...(!areStored && { errorDoubts }) })
     }

@@ -2,9 +2,9 @@
 
 import type { Rollout } from '../../model/rollout/record.js'
 import type { LiveRow } from '../../model/status/row.js'
+import type { Examination } from '../../model/verdict/examination.js'
 import type { Scene } from '../../model/verdict/look.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
-import type { Trial } from '../../model/verdict/trial.js'
 import type { Wait } from '../../model/verdict/types.js'
 
 export interface Round extends Scene {
@@ -27,7 +27,7 @@ export interface Watch {
   readonly names: ReadonlySet<string>
   /** The id of the change set that a take-back would undo. A restart and a drain have none. */
   readonly id?: string
-  readonly trial: Pick<Trial, 'errorDoubts'>
+  readonly examination: Pick<Examination, 'errorDoubts'>
   judge(round: Round): WatchProgress
   /** True if processes of the role have its change. */
   reaches(round: Round, role: string): boolean

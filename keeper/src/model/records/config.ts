@@ -105,14 +105,14 @@ export interface HistoryRecord extends Authored {
   /** `apply`, `watch`, `rollback`, … */
   readonly action: string
   /** The approval, if a guard had parked the change set. */
-  readonly approved?: Verdict
+  readonly approved?: Decision
 }
 
 /** The author of what the keepers do by themselves, such as the revert of a failing rollout. */
 export const KEEPER_AUTHOR = 'keeper'
 
 /** The decision on a parked change set. */
-export interface Verdict extends Authored {
+export interface Decision extends Authored {
   /** Set for an approval that also stops the roles which lose their `deploy`. */
   readonly stops?: true
 }
@@ -120,7 +120,7 @@ export interface Verdict extends Authored {
 /** `/<ns>/approval/<change set>`: the approval of a change in waves that has not come here yet. */
 export interface ApprovalRecord {
   readonly v: 1
-  readonly verdict: Verdict
+  readonly verdict: Decision
   /** A client chooses the id, so only this says which files were approved. */
   readonly filesDigest: string
   /** The plain names of the configs that it may change. */
@@ -145,7 +145,7 @@ export interface ChangeSetRecord extends Authored {
   readonly reasonOf?: string
   /** Set if it changed a secret. `names` then has only the configs that a rollout wrote again. */
   readonly secret?: ChangedSecret
-  readonly approved?: Verdict
+  readonly approved?: Decision
 }
 
 /** `/<ns>/wave/<change set>`: a change in waves that is done. */
@@ -288,5 +288,5 @@ export interface PendingRecord extends Authored {
   /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
   /** A rejected record is kept for a while, so that a watched folder does not park it again. */
-  readonly rejected?: Verdict
+  readonly rejected?: Decision
 }

@@ -3,7 +3,7 @@
 import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
-import type { Verdict } from './config.js'
+import type { Decision } from './config.js'
 import type { JobState } from './jobs.js'
 
 type Labels = Readonly<Record<string, string>>
@@ -54,7 +54,7 @@ export interface HostRecord {
   /** Set if this host's silence has already paused replacements (the brake), so that it does not pause them again. */
   readonly braked?: true
   /** Set while an operator has drained the host: who did so, why and when. */
-  readonly drained?: Verdict | undefined
+  readonly drained?: Decision | undefined
 }
 
 export const isSilent = (host: HostRecord | undefined): boolean => host?.state === 'silent' || host?.state === 'lost'

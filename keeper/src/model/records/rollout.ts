@@ -1,6 +1,6 @@
 /** Records of rollouts. */
 
-import type { Authored, Verdict } from './config.js'
+import type { Authored, Decision } from './config.js'
 import type { HealthCause } from './process.js'
 import type { ErrorDoubt, Tally } from './verdict.js'
 
@@ -46,7 +46,7 @@ export interface RoleRollout {
     /** The `deployed` labels of processes from before a restore, which look like future revisions. */
     readonly restored?: readonly number[]
   }
-  readonly paused?: Verdict
+  readonly paused?: Decision
   /** How many silent processes an operator has excused, so that they do not keep the next step from beginning. */
   readonly passedOver?: number
   /** The instances that made the verdict inconclusive, and without which an operator has let it go on. */
@@ -89,6 +89,6 @@ export interface RolloutRecord extends Authored {
   readonly ended?: RolloutEnd
 }
 
-export interface RolloutEnd extends Verdict {
+export interface RolloutEnd extends Decision {
   readonly as: 'done' | 'reverted'
 }

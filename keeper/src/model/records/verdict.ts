@@ -1,7 +1,7 @@
 /** Records of verdicts. docs/reference/verdicts.md has their rules. */
 
 import type { RequestCounts } from '../error-periods.js'
-import type { Verdict } from './config.js'
+import type { Decision } from './config.js'
 
 /** Why a verdict is what it is. */
 export type Cause =
@@ -86,7 +86,7 @@ export interface VerdictRecord {
   readonly end?: VerdictEnd
 }
 
-export interface VerdictEnd extends Verdict {
+export interface VerdictEnd extends Decision {
   /**
    * `recovered`: the processes have been well with it for a whole watch since. `replaced`: good changes have replaced
    * all its configs. `accepted`: an operator lets it stay.

@@ -4,7 +4,7 @@ import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { isSupervisor } from '../process.js'
-import type { ConfigRecord, Guard, Verdict } from '../records/config.js'
+import type { ConfigRecord, Decision, Guard } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { labelsOf } from '../records/process.js'
 import type { RoleRollout } from '../records/rollout.js'
@@ -62,7 +62,7 @@ export interface Change {
 
 export interface StagingOptions {
   /** Set if it was parked, and has been approved. */
-  readonly approved?: Verdict
+  readonly approved?: Decision
   /** Lets it take effect at once while a rollout that would block it is running. */
   readonly beside?: boolean
   /** `--now`: all processes get it at once. */

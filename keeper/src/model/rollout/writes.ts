@@ -4,7 +4,7 @@ import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { ACCESS_CONFIG } from '../records/access.js'
-import type { Verdict } from '../records/config.js'
+import type { Decision } from '../records/config.js'
 import type { RoleRollout, RolloutEnd, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../records.js'
 import { roleFileName } from '../role.js'
@@ -64,7 +64,7 @@ export function writeRollout(
   rollout: Rollout,
   parts: readonly RoleRollout[],
   what: string,
-  by: Verdict | RolloutEnd,
+  by: Decision | RolloutEnd,
 ): void {
   const { record, revision } = rollout
   writeParts(writes, rollout, parts, 'as' in by ? by : undefined)
@@ -100,7 +100,7 @@ export function writeGoingBack(
   writes: Writes,
   rollout: Rollout,
   names: readonly string[],
-  { author, reason, wallMs }: Verdict,
+  { author, reason, wallMs }: Decision,
 ): void {
   const { record, revision } = rollout
   const gone = new Set(names)
@@ -123,7 +123,7 @@ export function writeGoingBack(
 }
 
 /** Ends a rollout whose change a newer one has replaced for all processes. */
-export function writeOvertaken(writes: Writes, rollout: Rollout, by: Verdict): void {
+export function writeOvertaken(writes: Writes, rollout: Rollout, by: Decision): void {
   const roles = rollout.record.roles.map((part) => ({ ...part, step: part.turns.length }))
   writeEnd(writes, rollout, { ...by, as: 'done' }, roles)
 }
@@ -133,7 +133,7 @@ export const findRollout = (view: Pick<StagingView, 'rollouts'>, which: string):
   view.rollouts().find(({ revision, record }) => which === `r${revision}` || which === record.id)
 
 /** Begins the last step in all roles, with no observation time. Returns the rollout, or throws E_NOT_FOUND if ended. */
-export function writeLastStep(writes: Writes, view: StagingView, id: string, by: Verdict): Rollout {
+export function writeLastStep(writes: Writes, view: StagingView, id: string, by: Decision): Rollout {
   const rollout = findRollout(view, id)
   if (!rollout || rollout.record.ended) {
     const how = rollout?.record.ended?.as === 'reverted' ? 'went back' : 'is done'

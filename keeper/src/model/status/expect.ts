@@ -22,7 +22,7 @@ export interface ExpectedMetric extends Expectation {
  * `unmet`: the newest value and an earlier one miss the expectation, because one value may be a single slow request.
  * `missing`: no number arrives. `idle`: a histogram arrives without observations. `pending`: nothing is known yet.
  */
-export type MetricVerdict = 'met' | 'unmet' | 'missing' | 'idle' | 'pending'
+export type MetricState = 'met' | 'unmet' | 'missing' | 'idle' | 'pending'
 
 /** By metric: its value before a change. */
 export type Baseline = ReadonlyMap<string, Measure>
@@ -50,23 +50,23 @@ function isNoWorse(expectation: Expectation, now: Measure, before: Measure | und
 
 const isMissing = ({ absentMs }: ExpectedMetric): boolean => absentMs > limits.metricMissingMs
 
-function verdictOn(passes: readonly boolean[]): MetricVerdict {
+function stateOfPasses(passes: readonly boolean[]): MetricState {
   const misses = passes.filter((isMet) => !isMet).length
   if (passes.at(-1) === false && misses > 1) return 'unmet'
   return misses < passes.length ? 'met' : 'pending'
 }
 
 /** Judges a metric by its latest values. */
-export const metricVerdictOf = (metric: ExpectedMetric): MetricVerdict =>
-  isMissing(metric) ? 'missing' : verdictOn(metric.values.map((value) => meets(metric, value)))
+export const metricStateOf = (metric: ExpectedMetric): MetricState =>
+  isMissing(metric) ? 'missing' : stateOfPasses(metric.values.map((value) => meets(metric, value)))
 
 /** Judges a metric by its values since a change. A miss from before the change does not count against it. */
-export function metricVerdictSince(metric: ExpectedMetric, baseline: Baseline | undefined): MetricVerdict {
+export function metricStateSince(metric: ExpectedMetric, baseline: Baseline | undefined): MetricState {
   if (isMissing(metric)) return 'missing'
   const values = metric.values.filter(({ isSinceChange }) => isSinceChange)
   if (values.length === 0) return metric.isReportedSinceChange ? 'idle' : 'pending'
   const before = baseline?.get(metric.metric)
-  return verdictOn(values.map((value) => meets(metric, value) || isNoWorse(metric, value, before)))
+  return stateOfPasses(values.map((value) => meets(metric, value) || isNoWorse(metric, value, before)))
 }
 
 const shown = (value: number): number => Number(value.toPrecision(4))

@@ -5,7 +5,7 @@ import { roleOf } from '../process.js'
 import { AGENT_ROLE } from '../records/deploy.js'
 import type { Refusal } from '../records/process.js'
 import { HEAP_METRIC } from '../samples.js'
-import { type ExpectedMetric, metricText, metricVerdictOf } from './expect.js'
+import { type ExpectedMetric, metricStateOf, metricText } from './expect.js'
 import type { Fault } from './fault.js'
 import type { LiveRow, UnappliedConfig } from './row.js'
 
@@ -112,8 +112,8 @@ function loadFaults({ errors = 0, slow }: LiveRow, nowMs: number): Fault[] {
 
 /** One fault for the metrics that miss their expectation, and one for those that do not arrive. */
 export function expectFaults(expected: readonly ExpectedMetric[], nowMs: number): Fault[] {
-  const unmet = expected.filter((metric) => metricVerdictOf(metric) === 'unmet')
-  const missing = expected.filter((metric) => metricVerdictOf(metric) === 'missing')
+  const unmet = expected.filter((metric) => metricStateOf(metric) === 'unmet')
+  const missing = expected.filter((metric) => metricStateOf(metric) === 'missing')
   const faults: Fault[] = []
   const sinceOf = (some: readonly ExpectedMetric[]): number =>
     Math.round(nowMs - Math.max(...some.map(({ absentMs }) => absentMs)))

@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
 import type { Cause } from '../records/verdict.js'
-import { type Baseline, type MetricVerdict, metricText, metricVerdictSince } from '../status/expect.js'
+import { type Baseline, type MetricState, metricStateSince, metricText } from '../status/expect.js'
 import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
 
 export interface Times {
@@ -143,8 +143,8 @@ function delayOf({ arrival, wait, process, health, harm, delivery, isOutdated }:
 
 /** What the metrics of `expect` say, unless they are met. Without `baseline`, a miss from before counts too. */
 export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Baseline): Finding | undefined {
-  const having = (verdict: MetricVerdict): Facts['expected'] =>
-    expected.filter((metric) => metricVerdictSince(metric, baseline) === verdict)
+  const having = (verdict: MetricState): Facts['expected'] =>
+    expected.filter((metric) => metricStateSince(metric, baseline) === verdict)
   const missing = having('missing')
   // A metric that was missing before the change too, or whose selector has a fault, proves nothing against it.
   const lost = missing.filter(({ metric, fault }) => !baseline || (baseline.has(metric) && !fault))
@@ -158,4 +158,4 @@ export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Base
 
 /** The histograms of `expect` that have had no observation since the change. */
 export const idleMetricsOf = ({ expected }: Pick<Facts, 'expected'>): string[] =>
-  expected.flatMap((one) => (metricVerdictSince(one, undefined) === 'idle' ? one.metric : []))
+  expected.flatMap((one) => (metricStateSince(one, undefined) === 'idle' ? one.metric : []))

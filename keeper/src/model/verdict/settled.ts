@@ -2,7 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { currentRun } from '../process.js'
-import { metricVerdictSince } from '../status/expect.js'
+import { metricStateSince } from '../status/expect.js'
 import type { Sight } from './look.js'
 import { metricsOf } from './outcome.js'
 
@@ -55,7 +55,7 @@ function faultOf(sight: Sight): Fault | undefined {
   if (delivery?.hasFailed) return { state: 'failed', reason: delivery.refusal ?? '' }
   const metrics = health.state === 'healthy' && sight.arrival === 'applied' ? metricsOf(sight) : undefined
   if (metrics?.cause !== 'failed') return undefined
-  const isUnmet = expected.some((metric) => metricVerdictSince(metric, undefined) === 'unmet')
+  const isUnmet = expected.some((metric) => metricStateSince(metric, undefined) === 'unmet')
   return { state: isUnmet ? 'unmet' : 'no-metric', reason: metrics.reason }
 }
 

@@ -3,8 +3,8 @@
 import type { ChangeVerdict } from '@keeper/proto'
 import type { StoreReader } from '../../store/types.js'
 import { HIDDEN_REASON, type Reader } from '../revert-reasons.js'
+import { verdictOnWire } from './examination.js'
 import { type LeaderProgress, noProgress, verdictAt } from './told.js'
-import { verdictOnWire } from './trial.js'
 
 /** Null for a change without a verdict. The evidence of a role needs the permission to read that role. */
 export function shownVerdict(

@@ -9,7 +9,7 @@ import { readRecord, readRecords, type Stored } from '../read.js'
 import type { StoredVerdict, VerdictRecord } from '../records/verdict.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../records.js'
 import type { Writes } from '../writes.js'
-import type { Judged } from './trial.js'
+import type { Judged } from './examination.js'
 
 export interface Watched extends Stored<VerdictRecord> {
   /** The revision of its subject. */

@@ -5,8 +5,8 @@ import { changeSetAt } from '../history.js'
 import { readRecord } from '../read.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { type Rollout, readRollouts } from '../rollout/record.js'
+import { type Judged, stepOver, type Told, worseOf } from './examination.js'
 import { isOpen, judgedRevisionOf, readOpenVerdicts, readWatched, type Watched } from './stored.js'
-import { type Judged, stepOver, type Told, worseOf } from './trial.js'
 
 /** The leader's last look at a watch. The lists have paths. */
 export interface WatchProgress {

@@ -10,7 +10,7 @@ import type { Settings } from '../options.js'
 import type { Trouble } from '../types.js'
 import { DiskWatch } from './disk-watch.js'
 import { LoadWatch } from './load-watch.js'
-import { type Measures, type Verdict, type Vitals, verdictOf } from './trouble.js'
+import { type Diagnosis, diagnose, type Measures, type Vitals } from './trouble.js'
 import { VitalsExchange } from './vitals-exchange.js'
 
 export interface HealthParts {
@@ -47,7 +47,7 @@ export class Health {
   readonly #cutOffMs: number
   readonly #load: LoadWatch
   readonly #exchange: VitalsExchange
-  #verdict: Verdict | undefined
+  #diagnosis: Diagnosis | undefined
   /** When the trouble began, and when a leader last handed over because of its own, by the monotonic clock. */
   #troubledAt = 0
   #handedOverAt = Number.NEGATIVE_INFINITY
@@ -69,8 +69,8 @@ export class Health {
   }
 
   get trouble(): Trouble | undefined {
-    if (!this.#verdict) return undefined
-    const { kind, reason, clients } = this.#verdict
+    if (!this.#diagnosis) return undefined
+    const { kind, reason, clients } = this.#diagnosis
     return { kind, reason, clients, lastedMs: Math.round(this.#parts.clock.monotonic() - this.#troubledAt) }
   }
 
@@ -106,7 +106,7 @@ export class Health {
     if (this.disk.idleMs >= (isSlow ? limits.vitalsMs : limits.diskProbeMs)) this.#parts.probeDisk()
     const own = this.#measure()
     this.#isInDoubt =
-      this.#verdict !== undefined ||
+      this.#diagnosis !== undefined ||
       own.writeMs >= limits.diskSlowMs ||
       own.waitedMs >= limits.diskSickMs ||
       own.starvedShare > 0 ||
@@ -157,16 +157,17 @@ export class Health {
 
   #judge(own: Measures): void {
     const { voters, votersOutgoing } = this.#parts.raw.status().config
-    const before = this.#verdict
-    const verdict = verdictOf(own, {
+    const before = this.#diagnosis
+    const diagnosis = diagnose(own, {
       vitals: new Map([...this.#exchange.fresh()].filter(([id]) => voters.includes(id))),
       isMajority: (ids) => jointVote(voters, votersOutgoing, (id) => ids.includes(id)) === 'won',
     })
-    this.#verdict = verdict
+    this.#diagnosis = diagnosis
     if (!before) this.#troubledAt = this.#parts.clock.monotonic()
-    if (before?.kind === verdict?.kind && before?.clients === verdict?.clients) return
+    if (before?.kind === diagnosis?.kind && before?.clients === diagnosis?.clients) return
     const { logger } = this.#parts
-    if (verdict) logger.warn({ trouble: verdict.kind, clients: verdict.clients }, `in trouble: ${verdict.reason}`)
+    if (diagnosis)
+      logger.warn({ trouble: diagnosis.kind, clients: diagnosis.clients }, `in trouble: ${diagnosis.reason}`)
     else logger.info({}, 'in trouble no more')
     this.changed.call(this.trouble)
   }
@@ -176,19 +177,19 @@ export class Health {
    * come from leading, and would then follow the lead around.
    */
   get #handsOver(): boolean {
-    const verdict = this.#verdict
-    if (!verdict || this.#parts.raw.role !== 'leader') return false
-    if (verdict.clients !== 'stay') return verdict.better.length > 0
+    const diagnosis = this.#diagnosis
+    if (!diagnosis || this.#parts.raw.role !== 'leader') return false
+    if (diagnosis.clients !== 'stay') return diagnosis.better.length > 0
     const now = this.#parts.clock.monotonic()
     const isDue = now - this.#troubledAt >= limits.troubleLastsMs && now - this.#handedOverAt >= limits.handOverRestMs
-    return verdict.better.length > 0 && isDue
+    return diagnosis.better.length > 0 && isDue
   }
 
   #handOver(): void {
     const { raw, successor, logger, nameOf } = this.#parts
-    const to = successor(this.#verdict?.better)
+    const to = successor(this.#diagnosis?.better)
     if (to === undefined || raw.status().leadTransferee !== NONE) return
-    logger.warn({ to: nameOf(to) }, `hands the lead over: ${this.#verdict?.reason}`)
+    logger.warn({ to: nameOf(to) }, `hands the lead over: ${this.#diagnosis?.reason}`)
     this.#exchange.ask({ atOnce: true })
     this.#handedOverAt = this.#parts.clock.monotonic()
     raw.transferLeader(to)

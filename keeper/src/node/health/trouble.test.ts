@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { LoadWatch } from './load-watch.js'
-import { verdictOf } from './trouble.js'
+import { diagnose } from './trouble.js'
 
 const well = { writeMs: 1, waitedMs: 0, isDiskLow: false, isBusy: false, starvedShare: 0 }
 const fast = { writeMs: 1, isStarved: false, isBehind: false, hasLeader: true, handsOver: false }
@@ -33,8 +33,10 @@ test.each([
   ['keepers that are all starved', { starvedShare: 0.8 }, both({ isStarved: true }), 'keeper-starved stay, 0 better'],
 ])('%s', (_what, own, others, expected) => {
   const vitals = new Map(others.map((one, at) => [at + 2, { ...fast, ...one }]))
-  const verdict = verdictOf({ ...well, ...own }, { vitals, isMajority: (ids) => ids.length >= 2 })
-  expect(verdict ? `${verdict.kind} ${verdict.clients}, ${verdict.better.length} better` : 'none').toBe(expected)
+  const diagnosis = diagnose({ ...well, ...own }, { vitals, isMajority: (ids) => ids.length >= 2 })
+  expect(diagnosis ? `${diagnosis.kind} ${diagnosis.clients}, ${diagnosis.better.length} better` : 'none').toBe(
+    expected,
+  )
 })
 
 /** The watch after ticks of 50 ms that came at these intervals, in which the process computed for `cpuShare`. */

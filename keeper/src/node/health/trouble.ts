@@ -36,25 +36,25 @@ export interface Others {
   isMajority(ids: readonly MemberId[]): boolean
 }
 
-export interface Verdict extends Omit<Trouble, 'lastedMs'> {
+export interface Diagnosis extends Omit<Trouble, 'lastedMs'> {
   /** The members that do much better, if they are a majority; otherwise none. */
   readonly better: readonly MemberId[]
 }
 
 /** Returns the worst trouble of a member. */
-export function verdictOf(own: Measures, others: Others): Verdict | undefined {
+export function diagnose(own: Measures, others: Others): Diagnosis | undefined {
   const betterBy = (isBetter: (other: Vitals) => boolean): MemberId[] => {
     const ids = [...others.vitals].flatMap(([id, one]) => (one.hasLeader && !one.isBehind && isBetter(one) ? id : []))
     return others.isMajority(ids) ? ids : []
   }
   const faster = betterBy(({ writeMs }) => writeMs !== undefined && writeMs * limits.slownessFactor <= own.writeMs)
   // Processes stay where they are unless the others can serve them.
-  const verdict = (
+  const diagnosis = (
     kind: Trouble['kind'],
     reason: string,
     better: MemberId[],
     clients: Trouble['clients'],
-  ): Verdict => ({
+  ): Diagnosis => ({
     kind,
     reason,
     better,
@@ -62,28 +62,28 @@ export function verdictOf(own: Measures, others: Others): Verdict | undefined {
   })
   if (own.waitedMs >= limits.diskHungMs)
     return own.isDiskLow
-      ? verdict('keeper-behind', 'a write waits for room on its disk', faster, 'refused')
-      : verdict('disk-hung', `a write has not ended for over ${limits.diskHungMs / 1_000} s`, faster, 'refused')
+      ? diagnosis('keeper-behind', 'a write waits for room on its disk', faster, 'refused')
+      : diagnosis('disk-hung', `a write has not ended for over ${limits.diskHungMs / 1_000} s`, faster, 'refused')
   if (own.unheard && !isElection(others)) {
     const reason = own.unheard.length > 0 ? `it gets no answer from ${own.unheard.join(', ')}` : 'it hears no leader'
     return { kind: 'keeper-cut-off', reason, better: [], clients: 'move' }
   }
   const slowDisk = `a synced write takes about ${Number(own.writeMs.toPrecision(1))} ms`
   // A publish takes several writes in a row, so its client is quicker at another member.
-  if (own.writeMs >= limits.diskStallMs) return verdict('disk-slow', slowDisk, faster, 'refused')
-  if (own.writeMs >= limits.diskSickMs) return verdict('disk-slow', slowDisk, faster, 'move')
+  if (own.writeMs >= limits.diskStallMs) return diagnosis('disk-slow', slowDisk, faster, 'refused')
+  if (own.writeMs >= limits.diskSickMs) return diagnosis('disk-slow', slowDisk, faster, 'move')
   if (own.whyBehind !== undefined) {
     const working = betterBy(({ trouble }) => trouble === undefined)
-    return verdict('keeper-behind', own.whyBehind, working, 'refused')
+    return diagnosis('keeper-behind', own.whyBehind, working, 'refused')
   }
   if (own.starvedShare > 0) {
     const reason = `it waits for a CPU about ${Math.round(own.starvedShare * 10) * 10} % of the time`
     const running = betterBy(({ isStarved, trouble }) => !isStarved && trouble === undefined)
-    return verdict('keeper-starved', reason, running, 'stay')
+    return diagnosis('keeper-starved', reason, running, 'stay')
   }
   // This is the usual speed of some disks, so it counts only beside faster ones.
   const isSlower = own.writeMs >= limits.diskSlowMs && !own.isBusy && faster.length > 0
-  return isSlower ? verdict('disk-slow', slowDisk, faster, 'stay') : undefined
+  return isSlower ? diagnosis('disk-slow', slowDisk, faster, 'stay') : undefined
 }
 
 /** True if the others answer and have no leader either. A move would then help no process. */

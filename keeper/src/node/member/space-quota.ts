@@ -163,7 +163,7 @@ export class SpaceQuota {
   #diskRefusal(): string {
     const { leader, space } = this.#parts
     const leads = leader()
-    // A follower repeats the leader's recent verdict. Without one it allows writes.
+    // A follower repeats the leader's recent answer. Without one it allows writes.
     if (leads !== 'self')
       return leads !== undefined && this.#leaderResponse && this.#isFresh(this.#leaderResponse.at)
         ? this.#leaderResponse.reason

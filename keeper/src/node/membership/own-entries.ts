@@ -5,7 +5,7 @@ interface Waiting {
   readonly index: number
   readonly term: number
   /** Called when the entry is applied. Returns the error to reject with, if any. */
-  readonly verdict: () => KeeperError | undefined
+  readonly refusal: () => KeeperError | undefined
   ticksLeft: number
   resolve(): void
   reject(error: KeeperError): void
@@ -21,13 +21,13 @@ export class OwnEntries {
   }
 
   /**
-   * Resolves when the entry at `place` is applied. Rejects with the error of `verdict`, with E_PROPOSAL_DROPPED if
+   * Resolves when the entry at `place` is applied. Rejects with the error of `refusal`, with E_PROPOSAL_DROPPED if
    * another entry replaced it, or with E_UNCERTAIN if the outcome is unknown.
    */
-  applied(place: { index: number; term: number }, verdict: Waiting['verdict'] = () => undefined): Promise<void> {
+  applied(place: { index: number; term: number }, refusal: Waiting['refusal'] = () => undefined): Promise<void> {
     const { index, term } = place
     return new Promise((resolve, reject) => {
-      this.#waiting = [...this.#waiting, { index, term, verdict, resolve, reject, ticksLeft: this.#timeoutTicks }]
+      this.#waiting = [...this.#waiting, { index, term, refusal, resolve, reject, ticksLeft: this.#timeoutTicks }]
     })
   }
 
@@ -35,7 +35,7 @@ export class OwnEntries {
   note({ index, term }: Pick<AppliedEntry, 'index' | 'term'>): void {
     if (this.#waiting.length === 0) return
     for (const waiting of this.#take((one) => one.index === index)) {
-      const refused = waiting.term === term ? waiting.verdict() : dropped('another entry took its place in the log')
+      const refused = waiting.term === term ? waiting.refusal() : dropped('another entry took its place in the log')
       if (refused) waiting.reject(refused)
       else waiting.resolve()
     }

@@ -137,7 +137,7 @@ function executePut(put: PutOperation, context: TxnContext): OperationResult {
   return { kind: 'put', prevKv: previous }
 }
 
-const verdicts: Record<Comparison, (order: number) => boolean> = {
+const orderTests: Record<Comparison, (order: number) => boolean> = {
   equal: (order) => order === 0,
   greater: (order) => order > 0,
   less: (order) => order < 0,
@@ -153,10 +153,10 @@ function holds(compare: Compare, context: TxnContext): boolean {
   const kvs = compare.rangeEnd
     ? context.keyspace.read(range, Number.POSITIVE_INFINITY)
     : [context.keyspace.get(compare.key)].filter((kv) => kv !== undefined)
-  const verdict = verdicts[compare.comparison]
+  const accepts = orderTests[compare.comparison]
   // A missing key compares as if its numbers were 0. A compare of its value always fails.
-  if (kvs.length === 0) return compare.target !== 'value' && verdict(orderOf(compare, absent))
-  return kvs.every((kv) => verdict(orderOf(compare, kv)))
+  if (kvs.length === 0) return compare.target !== 'value' && accepts(orderOf(compare, absent))
+  return kvs.every((kv) => accepts(orderOf(compare, kv)))
 }
 
 type Compared = Pick<KeyValue, 'version' | 'createRevision' | 'modRevision' | 'lease'> & { readonly value?: Uint8Array }

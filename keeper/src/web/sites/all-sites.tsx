@@ -179,7 +179,7 @@ const stages: Readonly<Record<SiteStage['stage'], readonly [Health | 'unit' | 't
   unknown: ['unknown', 'unknown'],
 }
 
-function changeView({ changeSet, subject, author, reason, isOnTrial, sites }: Spread): VNode {
+function changeView({ changeSet, subject, author, reason, isUndecided, sites }: Spread): VNode {
   const waves = [...new Set(sites.map(({ wave }) => wave))]
   return (
     <section key={changeSet}>
@@ -195,7 +195,7 @@ function changeView({ changeSet, subject, author, reason, isOnTrial, sites }: Sp
           </li>
         ))}
       </ol>
-      {(isOnTrial || sites.some(({ stage }) => stage === 'undone')) && keeperCommand('undo', changeSet)}
+      {(isUndecided || sites.some(({ stage }) => stage === 'undone')) && keeperCommand('undo', changeSet)}
     </section>
   )
 }

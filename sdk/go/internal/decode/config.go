@@ -64,8 +64,8 @@ type decoder struct {
 	// inPlace is set within an UnmarshalYAML, which may hand over pointers to its own fields. Otherwise maps and pointees
 	// are copied before a write, because defaults may share them with a value that the program is reading.
 	inPlace bool
-	// trial is the library whose methods a trial run leaves out. misspelled counts the keys that this library would not take.
-	trial      libraries
+	// probe is the library whose methods a probe, which is a dry run, leaves out. misspelled counts the keys that this library would not take.
+	probe      libraries
 	misspelled int
 }
 

@@ -87,10 +87,10 @@ func (d *decoder) unitOf(named time.Duration) (time.Duration, error) {
 		return 0, d.misfit("the unit of the number is unknown, because Go cannot read a pattern of the schema: %v", err)
 	}
 	switch units := d.units.at(d.path); {
-	case len(units) == 0 && named == 0 && d.trial == 0:
+	case len(units) == 0 && named == 0 && d.probe == 0:
 		return 0, d.misfit(`the number has no unit: write a duration such as "30s", give it a unit in the schema, or name the unit with WithUnit on the config's handle`)
 	case len(units) == 0:
-		return cmp.Or(named, time.Nanosecond), nil // A trial only asks which keys fit.
+		return cmp.Or(named, time.Nanosecond), nil // A probe only asks which keys fit.
 	case len(units) > 1 || tagUnits[units[0]] == 0:
 		return 0, d.misfit("the schema gives the number the unit %s: a time.Duration needs one of ms, s, min and h", strings.Join(units, " and "))
 	case named != 0 && named != tagUnits[units[0]]:

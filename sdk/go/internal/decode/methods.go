@@ -65,7 +65,7 @@ func (d *decoder) byMethod(data raw, v reflect.Value, at place, own *methods) (e
 	}
 	// The library of the field's tags calls its own method, and not an UnmarshalText that the type has embedded.
 	isPreferred := method.IsValid() && (own.json || own.text) && at.style.has(library) && !at.style.has(libJSON)
-	if !isPreferred || d.trial != 0 || data.isNull() || d.isForJSON(data, v, at, library) {
+	if !isPreferred || d.probe != 0 || data.isNull() || d.isForJSON(data, v, at, library) {
 		return d.byFirstMethod(data, v, at, own, library, method)
 	}
 	err = d.byForeign(data, v, at, library, method)
@@ -95,7 +95,7 @@ func (d *decoder) byFirstMethod(data raw, v reflect.Value, at place, own *method
 		return d.byText(data.text(), v)
 	case data.isNull():
 		return d.byKind(data, v, at)
-	case method.IsValid() && (d.trial != 0 || !own.text && d.isForJSON(data, v, at, library)):
+	case method.IsValid() && (d.probe != 0 || !own.text && d.isForJSON(data, v, at, library)):
 		return d.byKind(data, v, at)
 	case method.IsValid():
 		err := d.byForeign(data, v, at, library, method)
@@ -167,8 +167,8 @@ func (d *decoder) isForJSON(data raw, v reflect.Value, at place, library librari
 	if !data.isObject() && !data.isArray() {
 		return at.isOnly(libJSON) && json.Unmarshal(data, reflect.New(v.Type()).Interface()) == nil
 	}
-	trial := decoder{trial: library}
-	if trial.byKind(data, reflect.New(v.Type()).Elem(), at) != nil {
+	probe := decoder{probe: library}
+	if probe.byKind(data, reflect.New(v.Type()).Elem(), at) != nil {
 		return false
 	}
 	isTagged := hasTaggedFields(v.Type())
@@ -179,8 +179,8 @@ func (d *decoder) isForJSON(data raw, v reflect.Value, at place, library librari
 		if hasOtherKeys {
 			d.warn("the value has keys that no field of %s takes, and its unmarshal method is not called below a json tag: remove them, or change the tag", v.Type())
 		}
-		return !isTagged || librariesOf(v.Type()).has(libJSON) || trial.misspelled > 0
-	case trial.misspelled == 0, hasOtherKeys && at.style.has(library) && !at.style.has(libJSON):
+		return !isTagged || librariesOf(v.Type()).has(libJSON) || probe.misspelled > 0
+	case probe.misspelled == 0, hasOtherKeys && at.style.has(library) && !at.style.has(libJSON):
 		return false
 	}
 	d.warn("the value has keys that only encoding/json takes, so the unmarshal method of %s is not called: use the keys of its tags", v.Type())

@@ -56,7 +56,7 @@ func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]t
 			return d.misfitAt(f.claims[0].key, "it is missing")
 		}
 	}
-	if d.trial != 0 {
+	if d.probe != 0 {
 		return nil
 	}
 	ignored := make([]string, len(others))
@@ -158,7 +158,7 @@ func (d *decoder) member(one taken, v reflect.Value, at place) error {
 	case one.rank == byGoName:
 		d.warn("the field %s takes this key as encoding/json would, although a tag names another: use the tag's key", f.name)
 	}
-	if d.trial != 0 && !f.isSpelled(d.trial, one.name) {
+	if d.probe != 0 && !f.isSpelled(d.probe, one.name) {
 		d.misspelled++
 	}
 	target, err := d.reach(v, f)

@@ -161,7 +161,7 @@ func holds(value reflect.Value, text string) bool {
 // of a key inside a list.
 func (d *decoder) checkViperKey(key string, style libraries) error {
 	switch {
-	case !style.has(libMapstructure) || d.trial != 0:
+	case !style.has(libMapstructure) || d.probe != 0:
 	case strings.Contains(key, ".") && !slices.ContainsFunc(d.path, func(s step) bool { return s.isIndex }):
 		return d.misfit("below a mapstructure tag, a key has a dot, at which viper would split it: nest the keys, or %s", useOwnLoader)
 	case key != strings.ToLower(key):

@@ -3,14 +3,14 @@
 import { createHash } from 'node:crypto'
 import { limits } from '../../../base/limits.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
-import type { Verdict } from '../../../model/records/config.js'
+import type { Decision } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { plainName } from '../../../model/sources.js'
-import type { VerdictRequest } from '../requests.js'
+import type { DecisionRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 
-export const verdictFor = ({ author, reason, stop }: VerdictRequest, wallMs: number): Verdict => ({
+export const decisionFor = ({ author, reason, stop }: DecisionRequest, wallMs: number): Decision => ({
   author,
   reason,
   wallMs,
@@ -31,7 +31,7 @@ export function approvedAhead(
   { guards, drafts }: ChangeSetPlan,
   configs: readonly CompiledConfig[],
   { changeSet, source, wallMs }: PublishOptions,
-): Verdict | undefined {
+): Decision | undefined {
   const approval = guards.length > 0 && !guards.some(({ behind }) => behind) && view.approval(changeSet)
   if (!approval || approval.verdict.wallMs < wallMs - limits.pendingAgeMs) return undefined
   const names = new Set(approval.names)
@@ -39,7 +39,7 @@ export function approvedAhead(
   return isCovered && approval.filesDigest === filesDigestOf(source, configs) ? approval.verdict : undefined
 }
 
-export const withStops = (drafts: readonly Draft[], approved: Verdict | undefined): readonly Draft[] =>
+export const withStops = (drafts: readonly Draft[], approved: Decision | undefined): readonly Draft[] =>
   drafts.map((draft) =>
     approved?.stops && roleOfFile(draft.record.name) !== undefined
       ? { ...draft, record: { ...draft.record, stopsRole: true } }

@@ -10,7 +10,7 @@ import { withDependents } from './dependents.js'
 import type { Folder, JudgedEdit, Past } from './folder.js'
 
 /** `unaffected`: the interventions changed neither the config's files nor its values, but for example its audience. */
-type Verdict = 'corrected' | 'uncorrected' | 'unaffected'
+type Correction = 'corrected' | 'uncorrected' | 'unaffected'
 
 /**
  * Returns those of the `held` configs that may be published:
@@ -34,15 +34,17 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
     const isTakenBack = isTakeBack || (rollout !== undefined && author === KEEPER_AUTHOR)
     const isNew = (hasOtherValues && !isBlindRetry(view, folder, name, past)) || wasCorrectedAt(past[0]?.revision ?? 0)
     const isRetried = isTakenBack && isNew && !isRelapse(view, name)
-    if (isRetried) return { name, rollout, verdict: 'corrected' }
+    if (isRetried) return { name, rollout, correction: 'corrected' }
     // A comment or another layout changes the line of a mistake, but not its value.
     const isSameMistake = !hasOtherValues && meant !== meaningOf(view.config(name)?.record)
-    return { name, rollout, verdict: isSameMistake ? 'uncorrected' : verdictOf(folder, name, past) }
+    return { name, rollout, correction: isSameMistake ? 'uncorrected' : correctionOf(folder, name, past) }
   })
-  const retried = new Set(judged.flatMap(({ rollout, verdict }) => (verdict === 'corrected' ? (rollout ?? []) : [])))
-  const reachOf = (wanted: Verdict): Set<string> => {
+  const retried = new Set(
+    judged.flatMap(({ rollout, correction }) => (correction === 'corrected' ? (rollout ?? []) : [])),
+  )
+  const reachOf = (wanted: Correction): Set<string> => {
     const names = judged
-      .filter(({ rollout = '', verdict }) => (retried.has(rollout) ? 'corrected' : verdict) === wanted)
+      .filter(({ rollout = '', correction }) => (retried.has(rollout) ? 'corrected' : correction) === wanted)
       .map(({ name }) => name)
     return withDependents(names, [...folder.configs.values()])
   }
@@ -96,7 +98,7 @@ function editsOf(folder: Folder, name: string, past: readonly Past[], how: 'judg
   return configs.slice(1).flatMap((after, at) => folder[how](name, configs[at], after, configs.at(-1)))
 }
 
-function verdictOf(folder: Folder, name: string, past: readonly Past[]): Verdict {
+function correctionOf(folder: Folder, name: string, past: readonly Past[]): Correction {
   const ofFiles = editsOf(folder, name, past, 'judge')
   // A config that went back only for a value that it refers to has no edit of its own files.
   const edits = ofFiles.length > 0 ? ofFiles : editsOf(folder, name, past, 'judgeValues')

@@ -3,7 +3,7 @@
  * writes, holds and guards whether they are published at once or approved later.
  */
 
-import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '../../../model/records/config.js'
+import type { ConfigRecord, Decision, ParkedIntervention, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Draft } from '../../../model/rollout/staging.js'
@@ -147,7 +147,7 @@ function writeUnpublished(writes: Writes, view: PublishView, name: string, draft
  * Plans `keeper approve` for a running rollout, which then jumps to its last step. The plan writes no config. It lists
  * the rollout's configs as drafts only so that the client's permission is checked for each.
  */
-export function planLastStep(view: PublishView, id: string, by: Verdict): ChangeSetPlan {
+export function planLastStep(view: PublishView, id: string, by: Decision): ChangeSetPlan {
   const writes = new Writes()
   const configs = writeLastStep(writes, view, id, by).record.names.flatMap((name) => view.config(name) ?? [])
   const drafts = configs.map((before) => ({ record: before.record, before }))

@@ -11,7 +11,7 @@ import { hasRoom } from '../../../base/shares.js'
 import type { CompiledConfig, CompileOutput } from '../../../compiler/types.js'
 import type { Stored } from '../../../model/read.js'
 import { isBy } from '../../../model/records/access.js'
-import type { ConfigRecord, Guard, PendingRecord, Verdict } from '../../../model/records/config.js'
+import type { ConfigRecord, Decision, Guard, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isWaveId } from '../../../model/waves.js'
@@ -192,7 +192,7 @@ const parkedOutput = (view: PublishView, record: PendingRecord): CompileOutput =
  * Plans the approval of a parked change set. Throws E_PENDING_STALE if it is too old or its configs have changed since
  * it was parked. Also throws E_NOT_FOUND, E_DECLINED, E_ROLLING_OUT and E_SECRET_UNKNOWN.
  */
-export function planApproval(view: PublishView, id: string, approved: Verdict): ChangeSetPlan {
+export function planApproval(view: PublishView, id: string, approved: Decision): ChangeSetPlan {
   const { wallMs } = approved
   const { record } = findPending(view, id)
   if (record.rejected) throw declined(record)

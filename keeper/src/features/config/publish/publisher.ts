@@ -16,7 +16,7 @@ import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
-import { verdictFor } from '../plan/approval.js'
+import { decisionFor } from '../plan/approval.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
 import { planLastStep } from '../plan/intervention.js'
@@ -41,19 +41,19 @@ import { ownersOf } from '../records/owners.js'
 import { rememberingViews, type Views, viewOf } from '../records/view.js'
 import { holdEntries } from '../records/writes.js'
 import type {
+  DecisionRequest,
   EditRequest,
   PublishRequest,
   ReleaseRequest,
   RollbackRequest,
   UndoRequest,
-  VerdictRequest,
 } from '../requests.js'
 import type { Owners, Published, PublishOptions, PublishResult, PublishView, SecretRolloutRequest } from '../types.js'
 import { publishAnswerOf } from './answers.js'
 import { folderOptionsOf } from './folder-options.js'
 import { rehearsed } from './rehearsal.js'
 import { renderWarnings } from './render-warnings.js'
-import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
+import { checkDecision, checkPublish, checkRelease, checkRollback, checkUndo } from './request-checks.js'
 import { reviewed } from './reviewed.js'
 import { ChangeSetWriter } from './transaction.js'
 import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
@@ -269,8 +269,8 @@ export class Publisher {
    * Rejects with E_DECLINED if the change set was rejected, and with E_PENDING_STALE if it is too old or its configs
    * have changed. Also rejects with E_NOT_FOUND, E_ROLLING_OUT and the errors of `publish`.
    */
-  async approve(request: VerdictRequest): Promise<PublishResult> {
-    checkVerdict(request)
+  async approve(request: DecisionRequest): Promise<PublishResult> {
+    checkDecision(request)
     await this.#member.linearizableRead()
     const namespace = request.namespace || DEFAULT_NAMESPACE
     const answered = await publishAnswerOf(this.#member.store, namespace, request.request)
@@ -279,7 +279,7 @@ export class Publisher {
     const { record } = findPending(this.#view(namespace), request.id)
     const { source, action, author, reason } = record
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
-    const plan = (view: PublishView) => planApproval(view, record.id, verdictFor(request, options.wallMs))
+    const plan = (view: PublishView) => planApproval(view, record.id, decisionFor(request, options.wallMs))
     return this.#writer.write({ ...writeRequestOf(request, options), permission: 'approve', plan })
   }
 
@@ -314,8 +314,8 @@ export class Publisher {
   }
 
   /** Marks a parked change set as rejected. Fails with E_NOT_FOUND, E_CONFLICT, or E_DECLINED if it already is. */
-  async reject(request: VerdictRequest): Promise<PendingRecord> {
-    checkVerdict(request)
+  async reject(request: DecisionRequest): Promise<PendingRecord> {
+    checkDecision(request)
     await this.#member.linearizableRead()
     const namespace = request.namespace || DEFAULT_NAMESPACE
     const answered = () => answerOf<PendingRecord>(this.#member.store, namespace, request.request)?.answer
@@ -351,7 +351,7 @@ export class Publisher {
     await this.#writer.propose('system', writes).catch(() => {})
   }
 
-  #lastStep(request: VerdictRequest): Promise<PublishResult> {
+  #lastStep(request: DecisionRequest): Promise<PublishResult> {
     const options = this.#options(request, { source: 'approve', action: 'approve' })
     const { author, reason, wallMs } = options
     const plan = (view: PublishView) => planLastStep(view, request.id, { author, reason, wallMs })

@@ -38,9 +38,9 @@ describe('a request that is repeated gets the first answer and changes nothing',
     await shop.publisher.undo({ ...by, changeSet: '' })
     const release = () => shop.publisher.release({ name: 'push/room', author: 'ann', request: request('release') })
     expect([await release(), await release()]).toEqual([true, true])
-    for (const verdict of ['approve', 'reject'] as const) {
-      const { parked } = await shop.publish(room(verdict === 'approve' ? 5 : 6), { affected: tight })
-      const decide = () => shop.publisher[verdict]({ ...by, id: parked?.id ?? '', request: request(verdict) })
+    for (const decision of ['approve', 'reject'] as const) {
+      const { parked } = await shop.publish(room(decision === 'approve' ? 5 : 6), { affected: tight })
+      const decide = () => shop.publisher[decision]({ ...by, id: parked?.id ?? '', request: request(decision) })
       const first = await decide()
       expect(await decide()).toEqual(first)
     }

@@ -2,7 +2,7 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { PublishRequest, ReleaseRequest, RollbackRequest, UndoRequest, VerdictRequest } from '../requests.js'
+import type { DecisionRequest, PublishRequest, ReleaseRequest, RollbackRequest, UndoRequest } from '../requests.js'
 
 const CONTROL = /\p{Cc}/u
 
@@ -29,7 +29,7 @@ export function checkRelease({ name, author = '' }: ReleaseRequest): void {
   checkText({ author, reason: '' })
 }
 
-export function checkVerdict(request: VerdictRequest): void {
+export function checkDecision(request: DecisionRequest): void {
   checkName('id', request.id)
   checkText(request)
 }

@@ -20,11 +20,11 @@ import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
-import { filesDigestOf, verdictFor } from '../plan/approval.js'
+import { decisionFor, filesDigestOf } from '../plan/approval.js'
 import { type KnownChangeSet, withUndos } from '../plan/find-change-set.js'
 import { byAge, findPending, parkedConfigs, pendingPlan } from '../plan/parking.js'
 import { deltasOf, isStale } from '../plan/past.js'
-import { checkVerdict } from '../publish/request-checks.js'
+import { checkDecision } from '../publish/request-checks.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDeltas, wireResult } from './apply.js'
@@ -45,12 +45,12 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     }),
     Approve: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
-      return wireResult(await publisher.approve(verdictOf(request, caller)), caller.rights)
+      return wireResult(await publisher.approve(decisionRequestOf(request, caller)), caller.rights)
     }),
     ApproveAhead: calls.unary((request, caller) => approveAhead(context, request, caller).then(() => ({}))),
     Reject: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
-      const record = await publisher.reject(verdictOf(request, caller))
+      const record = await publisher.reject(decisionRequestOf(request, caller))
       return pendingSet(viewOf(member.store, request.namespace || DEFAULT_NAMESPACE), record)
     }),
     ChangeSets: calls.unary(async (request, caller) => {
@@ -84,20 +84,20 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
 async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output, caller: Requester): Promise<void> {
   const { filesDigest, names } = wire
   const id = checkedWaveId(wire.id)
-  const request = verdictOf(wire, caller)
-  checkVerdict(request)
+  const request = decisionRequestOf(wire, caller)
+  checkDecision(request)
   const configs = names.filter((name) => !isOwnFile(name))
   if (!/^[0-9a-f]{64}$/.test(filesDigest) || names.length === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', 'give the files_digest and the names of the parked change set')
   // The permission on a source's own files follows from that on its configs.
   for (const name of configs.length > 0 ? configs : names) caller.rights.require('approve', name)
   await transact(context, { principal: caller.principal, namespace: request.namespace || DEFAULT_NAMESPACE }, (tx) => {
-    const approved = verdictFor(request, tx.wallMs)
+    const approved = decisionFor(request, tx.wallMs)
     tx.set('approval', id, { v: 1, verdict: approved, filesDigest, names: names.map(plainName) })
   })
 }
 
-const verdictOf = ({ namespace, id, author, reason, stop }: VerdictRequest__Output, caller: Requester) => ({
+const decisionRequestOf = ({ namespace, id, author, reason, stop }: VerdictRequest__Output, caller: Requester) => ({
   namespace,
   id,
   stop,

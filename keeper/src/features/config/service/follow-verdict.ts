@@ -1,7 +1,7 @@
 /** Lets the stored verdict end a wait. */
 
+import type { Told } from '../../../model/verdict/examination.js'
 import { isMajority } from '../../../model/verdict/goal.js'
-import type { Told } from '../../../model/verdict/trial.js'
 import type { Goal, Progress } from './follow-progress.js'
 import { isRefusal } from './followed-ledger.js'
 import type { Hearing, SettlingProcesses } from './settling.js'

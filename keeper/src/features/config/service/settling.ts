@@ -15,6 +15,7 @@ import { readPendingForSlots } from '../../../model/slot-count.js'
 import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
 import type { Delivery } from '../../../model/status/row.js'
 import { Concerned } from '../../../model/verdict/concerned.js'
+import { type Told, worseOf } from '../../../model/verdict/examination.js'
 import { OldProblems } from '../../../model/verdict/harm.js'
 import { type LookTerms, lookAt, type Scene, type Sight } from '../../../model/verdict/look.js'
 import { type Settled, type Standing, settledOf } from '../../../model/verdict/settled.js'
@@ -26,7 +27,6 @@ import {
   unprovenRevisions,
   verdictAt,
 } from '../../../model/verdict/told.js'
-import { type Told, worseOf } from '../../../model/verdict/trial.js'
 import { watchRecords } from '../../../runtime/record-watch.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'

@@ -6,10 +6,10 @@ import type { Entry } from './entry.js'
 import type { FeedDeps } from './feed.js'
 
 /** How the callbacks of a push, or an `initial` callback, have ended. */
-export type Verdict = 'completed' | 'failed' | 'given up'
+export type CallbacksEnd = 'completed' | 'failed' | 'given up'
 
-/** Configs that came together, and so become good together. Pushes that share a config share a trial. */
-interface Trial {
+/** Configs that came together, and so become good together. Pushes that share a config share a probation. */
+interface Probation {
   readonly entries: Set<Entry>
   /** The entries whose own push has completed. */
   readonly passed: Set<Entry>
@@ -18,7 +18,7 @@ interface Trial {
 }
 
 interface Run {
-  trial: Trial
+  probation: Probation
 }
 
 /** The time in which a service registers its callbacks for a config, and the good value from before that. */
@@ -32,9 +32,9 @@ const isOfSet = ({ held }: Entry, others: readonly Entry[]): boolean =>
   others.some((other) => other.held?.revision === held?.revision)
 
 /** Sets `Entry.good` for the configs that this process uses itself. A `Feed` does so for its own. */
-export class Trials {
+export class Probations {
   readonly #deps: Pick<FeedDeps, 'runtime' | 'configs' | 'goodChanged'>
-  readonly #trials = new WeakMap<Entry, Trial>()
+  readonly #probations = new WeakMap<Entry, Probation>()
   readonly #openings = new WeakMap<Entry, Opening>()
 
   constructor(deps: Pick<FeedDeps, 'runtime' | 'configs' | 'goodChanged'>) {
@@ -42,27 +42,28 @@ export class Trials {
   }
 
   /** Call it before callbacks run for the current values of `entries`. Call the result when all have ended. */
-  begin(entries: readonly Entry[]): (verdict: Verdict) => void {
+  begin(entries: readonly Entry[]): (ending: CallbacksEnd) => void {
     const own = entries.filter(({ onFed }) => !onFed)
     const values = new Map(own.map((entry) => [entry, entry.held]))
     const first = own.filter((entry) => !this.#openings.has(entry))
     const endsAtMs = this.#deps.runtime.monotonicMs() + limits.openingMs
     // A start replaces the values of the last run as one set, though they arrive one by one.
-    const waits = (entry: Entry): boolean => this.isRunning(entry) || (this.#trials.has(entry) && isOfSet(entry, first))
+    const waits = (entry: Entry): boolean =>
+      this.isRunning(entry) || (this.#probations.has(entry) && isOfSet(entry, first))
     const waiting = first.some(({ good }) => good) ? this.#replaced().filter(waits) : []
     for (const entry of first) this.#openings.set(entry, { good: entry.good, endsAtMs })
-    const run: Run = { trial: this.#merge([...own, ...waiting]) }
-    run.trial.runs.add(run)
-    for (const entry of own) run.trial.passed.delete(entry)
-    return (verdict) => {
-      const { trial } = run
-      trial.runs.delete(run)
+    const run: Run = { probation: this.#merge([...own, ...waiting]) }
+    run.probation.runs.add(run)
+    for (const entry of own) run.probation.passed.delete(entry)
+    return (ending) => {
+      const { probation } = run
+      probation.runs.delete(run)
       for (const [entry, held] of values) {
         if (entry.held !== held) continue
-        if (verdict === 'completed') trial.passed.add(entry)
-        if (verdict === 'given up') trial.entries.delete(entry)
+        if (ending === 'completed') probation.passed.add(entry)
+        if (ending === 'given up') probation.entries.delete(entry)
       }
-      if (trial.runs.size === 0) this.#conclude(trial, verdict)
+      if (probation.runs.size === 0) this.#conclude(probation, ending)
     }
   }
 
@@ -75,10 +76,10 @@ export class Trials {
     const isNew = own.some((entry) => entry.held?.hash !== this.#openingOf(entry)?.good?.hash)
     if (!isNew) return []
     const others = this.#replaced().filter((entry) => !own.includes(entry) && entry.good === entry.held)
-    const trial = this.#merge([...own, ...others])
-    for (const entry of others) trial.passed.add(entry)
+    const probation = this.#merge([...own, ...others])
+    for (const entry of others) probation.passed.add(entry)
     for (const entry of [...own, ...others]) this.#setGood(entry, this.#openingOf(entry)?.good)
-    return [...trial.entries].map(({ name }) => name)
+    return [...probation.entries].map(({ name }) => name)
   }
 
   /** True while a first callback for the config belongs to the start of the service. */
@@ -88,7 +89,7 @@ export class Trials {
 
   /** True while callbacks run for the config, or for the rest of its set. */
   isRunning(entry: Entry): boolean {
-    return (this.#trials.get(entry)?.runs.size ?? 0) > 0
+    return (this.#probations.get(entry)?.runs.size ?? 0) > 0
   }
 
   #openingOf(entry: Entry): Opening | undefined {
@@ -106,35 +107,35 @@ export class Trials {
     return before !== undefined && before.hash !== entry.held?.hash
   }
 
-  /** Returns one trial with `entries` and all that share a trial with them. */
-  #merge(entries: readonly Entry[]): Trial {
-    const merged: Trial = { entries: new Set(entries), passed: new Set(), runs: new Set() }
-    for (const trial of new Set(entries.flatMap((entry) => this.#trials.get(entry) ?? []))) {
-      for (const entry of trial.entries) if (entry.wanted > 0) merged.entries.add(entry)
-      for (const entry of trial.passed) merged.passed.add(entry)
-      for (const run of trial.runs) merged.runs.add(run)
+  /** Returns one probation with `entries` and all that share a probation with them. */
+  #merge(entries: readonly Entry[]): Probation {
+    const merged: Probation = { entries: new Set(entries), passed: new Set(), runs: new Set() }
+    for (const probation of new Set(entries.flatMap((entry) => this.#probations.get(entry) ?? []))) {
+      for (const entry of probation.entries) if (entry.wanted > 0) merged.entries.add(entry)
+      for (const entry of probation.passed) merged.passed.add(entry)
+      for (const run of probation.runs) merged.runs.add(run)
     }
-    for (const run of merged.runs) run.trial = merged
-    for (const entry of merged.entries) this.#trials.set(entry, merged)
+    for (const run of merged.runs) run.probation = merged
+    for (const entry of merged.entries) this.#probations.set(entry, merged)
     return merged
   }
 
-  /** The configs of a failed push stay in the trial, so that they become good with the push that mends it. */
-  #conclude(trial: Trial, last: Verdict): void {
-    const entries = [...trial.entries]
+  /** The configs of a failed push stay in the probation, so that they become good with the push that mends it. */
+  #conclude(probation: Probation, last: CallbacksEnd): void {
+    const entries = [...probation.entries]
     const owed = entries.filter(({ name }) => this.#deps.configs.isOwed(name))
     const isWhole = last === 'completed' && owed.length === 0
     for (const entry of entries) {
       if (
         !isWhole &&
-        (owed.includes(entry) || (this.#replaces(entry) && isOfSet(entry, owed)) || !trial.passed.has(entry))
+        (owed.includes(entry) || (this.#replaces(entry) && isOfSet(entry, owed)) || !probation.passed.has(entry))
       )
         continue
-      trial.entries.delete(entry)
-      this.#trials.delete(entry)
+      probation.entries.delete(entry)
+      this.#probations.delete(entry)
       if (entry.held && !entry.onFed) this.#setGood(entry, entry.held)
     }
-    trial.passed.clear()
+    probation.passed.clear()
   }
 
   #setGood(entry: Entry, good: ConfigVersion | undefined): void {

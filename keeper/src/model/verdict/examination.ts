@@ -46,7 +46,7 @@ export interface RoleLook {
   readonly sightings: readonly Sighting[]
   /** The statuses of those that may not be fine. */
   readonly statuses: ReadonlyMap<string, ProcessStatus>
-  /** Set if a process that the trial has not seen by itself was plainly well in this time. */
+  /** Set if a process that the examination has not seen by itself was plainly well in this time. */
   readonly well?: Beginning['well']
 }
 
@@ -55,7 +55,7 @@ type Given = Omit<Evidence, 'stepMs' | 'isRecovering' | 'errors' | 'doubtMs' | '
   readonly deadlineMs: number | undefined
 }
 
-export class Trial {
+export class Examination {
   readonly #old: OldProblems
   readonly #inherited: ErrorDoubts
   readonly #memories = new Map<string, Memory>()

@@ -11,16 +11,16 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// trial has configs that came together, and so become good together: once their callbacks have completed.
-// Change sets that share a config share a trial.
-type trial struct{ entries map[*entry]bool }
+// probation has configs that came together, and so become good together: once their callbacks have completed.
+// Change sets that share a config share a probation.
+type probation struct{ entries map[*entry]bool }
 
 // proof is the way of one config's current value into the last-good file.
 type proof struct {
-	saved   *lastgood.Value // the value in the file
-	trial   *trial          // nil once the current value is good
-	running int             // the sets with the current value whose callbacks have not ended
-	passed  bool            // a set with the current value has completed
+	saved     *lastgood.Value // the value in the file
+	probation *probation      // nil once the current value is good
+	running   int             // the sets with the current value whose callbacks have not ended
+	passed    bool            // a set with the current value has completed
 
 	// Until openingEnds, the service may still register OnValue for its start. atOpening was saved before that.
 	openingEnds time.Time
@@ -39,7 +39,7 @@ func (e *entry) isOfSet(others []*entry) bool {
 	return slices.ContainsFunc(others, func(other *entry) bool { return other.held != nil && other.held.Revision == e.held.Revision })
 }
 
-func (t *trial) isRunning() bool {
+func (t *probation) isRunning() bool {
 	if t == nil {
 		return false
 	}
@@ -51,29 +51,29 @@ func (t *trial) isRunning() bool {
 	return false
 }
 
-// mergeTrials puts the entries, and all that share a trial with them, into one trial.
-func mergeTrials(entries []*entry) {
-	merged := &trial{map[*entry]bool{}}
+// mergeProbations puts the entries, and all that share a probation with them, into one probation.
+func mergeProbations(entries []*entry) {
+	merged := &probation{map[*entry]bool{}}
 	for _, e := range entries {
-		if !merged.entries[e] && e.trial != nil {
-			maps.Copy(merged.entries, e.trial.entries)
+		if !merged.entries[e] && e.probation != nil {
+			maps.Copy(merged.entries, e.probation.entries)
 		}
 		merged.entries[e] = true
 	}
 	for e := range merged.entries {
-		e.trial = merged
+		e.probation = merged
 	}
 }
 
-func (e *entry) leaveTrial() {
-	if e.trial != nil {
-		delete(e.trial.entries, e)
-		e.trial = nil
+func (e *entry) leaveProbation() {
+	if e.probation != nil {
+		delete(e.probation.entries, e)
+		e.probation = nil
 	}
 }
 
-// beginTrial is called before the callbacks of a set run.
-func (c *configs) beginTrial(set *changeSet) {
+// beginProbation is called before the callbacks of a set run.
+func (c *configs) beginProbation(set *changeSet) {
 	var entries []*entry
 	replacesLastRun := false
 	for e := range set.values {
@@ -87,12 +87,12 @@ func (c *configs) beginTrial(set *changeSet) {
 	// A start replaces the values of the last run as one set, though they arrive one by one.
 	if replacesLastRun {
 		for _, e := range c.entries {
-			if e.isReplaced() && (e.trial.isRunning() || e.trial != nil && e.isOfSet(slices.Collect(maps.Keys(set.values)))) {
+			if e.isReplaced() && (e.probation.isRunning() || e.probation != nil && e.isOfSet(slices.Collect(maps.Keys(set.values)))) {
 				entries = append(entries, e)
 			}
 		}
 	}
-	mergeTrials(entries)
+	mergeProbations(entries)
 }
 
 // reopen takes back a value that became good before the service had registered OnValue for it, and the rest of its set.
@@ -103,15 +103,15 @@ func (c *configs) reopen(e *entry) (names []string) {
 	}
 	entries := []*entry{e}
 	for _, other := range c.entries {
-		if other.isReplaced() && other.trial == nil {
+		if other.isReplaced() && other.probation == nil {
 			other.passed, entries = true, append(entries, other)
 		}
 	}
-	mergeTrials(entries)
+	mergeProbations(entries)
 	for _, one := range entries {
 		c.save(one, one.atOpening)
 	}
-	for one := range e.trial.entries {
+	for one := range e.probation.entries {
 		names = append(names, one.name)
 	}
 	return names
@@ -125,32 +125,32 @@ func (c *configs) catchUp(ctx context.Context, names []string) {
 	}
 }
 
-// endTrial is called when the callbacks of a set have ended.
-func (c *configs) endTrial(set *changeSet) {
+// endProbation is called when the callbacks of a set have ended.
+func (c *configs) endProbation(set *changeSet) {
 	completed := set.failure == "" && !set.givenUp
-	trials := map[*trial]bool{}
+	probations := map[*probation]bool{}
 	for e, swaps := range set.values {
 		if e.swaps == swaps {
 			e.running, e.passed = e.running-1, completed
 		}
-		trials[e.trial] = true
+		probations[e.probation] = true
 	}
-	for t := range trials {
+	for t := range probations {
 		if t != nil && !t.isRunning() {
 			c.conclude(t, completed)
 		}
 	}
 }
 
-// conclude saves the values of a trial. The configs of a failed set stay, and become good with the set that mends it.
-func (c *configs) conclude(t *trial, completed bool) {
+// conclude saves the values of a probation. The configs of a failed set stay, and become good with the set that mends it.
+func (c *configs) conclude(t *probation, completed bool) {
 	owed := c.owed()
 	entries := slices.Collect(maps.Keys(t.entries))
 	unfinished := slices.DeleteFunc(slices.Clone(entries), func(e *entry) bool { return !owed[e.name] })
 	isWhole := completed && len(unfinished) == 0
 	for _, e := range entries {
 		if isWhole || e.passed && !owed[e.name] && !(e.isReplaced() && e.isOfSet(unfinished)) {
-			e.leaveTrial()
+			e.leaveProbation()
 			if e.held != nil {
 				c.save(e, e.held)
 			}

@@ -11,14 +11,14 @@ import { lacksLeader, type StatusReading } from './status-view.js'
 
 const worstFirst = ['NO LEADER', 'PROBLEMS', 'UNKNOWN', 'NOTICE', 'OK'] as const
 
-export interface StatusVerdict {
+export interface StatusHeadline {
   readonly level: (typeof worstFirst)[number]
   readonly text: string
   /** The command that tells more. */
   readonly command?: string
 }
 
-const colours: Record<StatusVerdict['level'], Colour> = {
+const colours: Record<StatusHeadline['level'], Colour> = {
   'NO LEADER': 'red',
   PROBLEMS: 'red',
   UNKNOWN: 'red',
@@ -26,12 +26,12 @@ const colours: Record<StatusVerdict['level'], Colour> = {
   OK: 'green',
 }
 
-export const verdictLine = (output: Output, { level, text, command }: StatusVerdict): string =>
+export const headlineText = (output: Output, { level, text, command }: StatusHeadline): string =>
   paint(output, colours[level], `${level}: ${text}`) +
   (command ? ` · ${unbroken(output, command + output.siteOption)}` : '')
 
 /** The level is `OK` or `NOTICE` exactly if `--check` exits with 0. */
-export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdict {
+export function statusHeadline(reading: StatusReading | KeeperError): StatusHeadline {
   if (reading instanceof KeeperError) return { level: 'UNKNOWN', text: 'the status could not be read' }
   const { status, listed, problems } = reading
   if (lacksLeader(reading))
@@ -56,9 +56,11 @@ export function statusVerdict(reading: StatusReading | KeeperError): StatusVerdi
 }
 
 /** The worst level of several sites, and the sites that are not OK. */
-export function sitesVerdict(sites: readonly { name: string; reading: StatusReading | KeeperError }[]): StatusVerdict {
+export function sitesHeadline(
+  sites: readonly { name: string; reading: StatusReading | KeeperError }[],
+): StatusHeadline {
   const [worst, ...others] = worstFirst.flatMap((level) => {
-    const names = sites.filter(({ reading }) => statusVerdict(reading).level === level).map(({ name }) => name)
+    const names = sites.filter(({ reading }) => statusHeadline(reading).level === level).map(({ name }) => name)
     return names.length > 0 ? [{ level, text: `at ${briefList(names)}` }] : []
   })
   if (!worst) return { level: 'UNKNOWN', text: 'no site was asked' }
