@@ -299,6 +299,24 @@ test('only one table has the numbers of cluster versions', () => {
   ).toEqual([])
 })
 
+test.each(['keeper', 'sdk', 'agent'])('no two exported types of %s have the same name', (name) => {
+  const declarations = filesBelow(join(root, name, 'src'))
+    .filter((file) => !file.endsWith('.test.ts'))
+    .flatMap((file) =>
+      Array.from(
+        readFileSync(file, 'utf8').matchAll(/^export (?:abstract )?(?:type|interface|class) (\w+)/gm),
+        (match) => ({
+          type: match[1],
+          path: relative(root, file),
+        }),
+      ),
+    )
+  const repeated = [...Map.groupBy(declarations, ({ type }) => type)]
+    .filter(([, places]) => places.length > 1)
+    .map(([type, places]) => `${type}: ${places.map(({ path }) => path).join(', ')}`)
+  expect(repeated, 'share one declaration, or give each a name that says what it is').toEqual([])
+})
+
 test('the store knows no roles, rollouts or agents', () => {
   const store = product.filter(({ path }) => path.startsWith('store/'))
   const knowing = store.filter(({ text }) => /@keeper\/agent|\b(?:rollout|placement)s?\b/i.test(text))

@@ -52,7 +52,7 @@ import type { LedgerEntry } from './session/types.js'
 import type { KeeperOptions } from './types.js'
 
 /** What the features get from their surroundings. */
-export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'logger' | 'startedUnixMs'> {
+export interface Surroundings extends Pick<Platform, 'member' | 'clock' | 'random' | 'logger' | 'startedUnixMs'> {
   readonly place: MembersFeatureOptions['place']
   readonly tls: FileCertificates | undefined
   readonly peerTls: FileCertificates | undefined
@@ -87,7 +87,7 @@ export interface Assembly {
 }
 
 /** Connects the features. Closing `parts` stops them. */
-export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack): Assembly {
+export function assemble(host: Surroundings, options: KeeperOptions, parts: CleanupStack): Assembly {
   const { member, logger, place, tls, peerTls, reserveDescriptors, clients } = host
   const time = host.time ?? new ClockSync({ member, logger, clock: new ClusterClock(host.clock) })
   parts.onClose(() => time.close())
@@ -268,7 +268,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: CleanupStack
   return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }
 }
 
-function openPlatform(host: Host, options: KeeperOptions, access: Gate, parts: CleanupStack): Platform {
+function openPlatform(host: Surroundings, options: KeeperOptions, access: Gate, parts: CleanupStack): Platform {
   const { member, clock, random, logger, startedUnixMs } = host
   const watches = {
     systemKeys: new SystemKeys(member),

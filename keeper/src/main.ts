@@ -4,7 +4,7 @@
  */
 
 import { uptime } from 'node:os'
-import { assemble, type Host, raftIntervals } from './assemble.js'
+import { assemble, raftIntervals, type Surroundings } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { CleanupStack } from './base/cleanup-stack.js'
@@ -123,7 +123,7 @@ async function compose(options: KeeperOptions, logger: Logger, cleanup: CleanupS
   await time.prime()
 
   const clients: string[] = []
-  const host: Host = {
+  const host: Surroundings = {
     member,
     clock,
     random,

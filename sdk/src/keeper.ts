@@ -23,7 +23,7 @@ import type {
   Strategy,
   Task,
 } from './control/types.js'
-import type { CallOptions, RequestOf } from './core/calls.js'
+import type { MethodOptions, RequestOf } from './core/calls.js'
 import { ClientUse } from './core/client-use.js'
 import type { Connection } from './core/connection.js'
 import { leaveOnSignals } from './edge/signals.js'
@@ -320,7 +320,7 @@ export class Keeper {
   call<M extends Method & `agent.${string}`>(
     method: M,
     request: RequestOf<M>,
-    parts?: CallOptions<M>,
+    parts?: MethodOptions<M>,
   ): Promise<Plain.Responses[M] | undefined> {
     return this.#parts.client.control.call(method, request, { ...parts, isLongLived: true })
   }

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { clientFrame } from '@keeper/proto'
-import { type Authority, Client } from '../../keeper/src/features/access/client.js'
+import { type Authority, ClientRights } from '../../keeper/src/features/access/client.js'
 import { Grants } from '../../keeper/src/model/grants.js'
 import type { AccessLine } from '../../keeper/src/model/records/access.js'
 import { commonOptions, give, median, positive } from './report.js'
@@ -22,7 +22,7 @@ export async function accessBench(argv: readonly string[]): Promise<void> {
   if (values.help) return console.log(help)
   const prefixes = Array.from({ length: positive('lines', values.lines) }, (_, at) => `teams/${at}/`)
   const lines = prefixes.map((prefix): AccessLine => ({ who: 'token:*', may: ['write'], on: [`kv:${prefix}`] }))
-  const client = new Client(['token:ci'], { generation: 1 } as Authority, () => new Grants(lines, ['token:ci']))
+  const client = new ClientRights(['token:ci'], { generation: 1 } as Authority, () => new Grants(lines, ['token:ci']))
   const puts = prefixes.map((prefix) => ({ txn: { success: [{ put: { key: Buffer.from(`${prefix}jobs/7`) } }] } }))
   const requests = clientFrame.decode(clientFrame.encode({ requests: { requests: puts } })).requests?.requests ?? []
   const rounds = Array.from({ length: 7 }, () => {

@@ -11,8 +11,8 @@ import {
   LOCAL_APPLY_THREAD,
   type MemberId,
   type Message,
+  type RaftRole,
   type Ready,
-  type Role,
   type Snapshot,
   type SoftState,
 } from '../../keeper/src/raft/types.js'
@@ -25,7 +25,7 @@ const entryTypes: Record<EntryType, string> = {
   confChangeV2: 'EntryConfChangeV2',
 }
 
-const roles: Record<Role, string> = {
+const roles: Record<RaftRole, string> = {
   follower: 'StateFollower',
   preCandidate: 'StatePreCandidate',
   candidate: 'StateCandidate',

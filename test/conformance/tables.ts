@@ -2,8 +2,8 @@ import {
   changeSimply,
   enterJoint,
   leaveJoint,
-  type Membership,
   restoreMembership,
+  type TrackedConfig,
 } from '../../keeper/src/raft/conf-change.js'
 import type { Progress } from '../../keeper/src/raft/progress.js'
 import { jointCommitted, jointVote, majorityCommitted, majorityVote } from '../../keeper/src/raft/quorum.js'
@@ -46,7 +46,7 @@ export function runQuorumRow(directive: Directive): string[] {
 
 /** Runs the rows of a table of membership changes one after another upon one configuration. */
 export class ConfChangeTable {
-  #membership: Membership = restoreMembership(emptyConfState, this.#joining(0))
+  #membership: TrackedConfig = restoreMembership(emptyConfState, this.#joining(0))
   #lastIndex = 0
 
   /** Differences as lines, none if the row agrees. Of a refusal it counts that it is one, not its words. */
@@ -70,7 +70,7 @@ export class ConfChangeTable {
     return [describeConfig(config), ...[...progress].map(([id, of]) => describeProgress(id, statusOf(of)))]
   }
 
-  #change(directive: Directive): Membership {
+  #change(directive: Directive): TrackedConfig {
     const changes = parseChanges(directive.input.join(' '))
     const joining = this.#joining(this.#lastIndex)
     if (directive.name === 'leave-joint') return leaveJoint(this.#membership)

@@ -6,7 +6,7 @@ import { Members } from '../../keeper/src/features/members/members.js'
 import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import { Controllers } from '../../keeper/src/runtime/controller.js'
 import { TestHub } from '../../keeper/src/session/testing/test-hub.js'
-import type { Founder, MemberDisk } from '../../keeper/src/storage/types.js'
+import type { MemberDisk, StoredFounder } from '../../keeper/src/storage/types.js'
 import type { SimProcess } from './process.js'
 import type { Owner } from './virtual-time.js'
 
@@ -30,7 +30,7 @@ interface FeatureParts {
 /** The members feature of one keeper. It looks less often than a real one, because most looks find nothing new. */
 export function openMembers(
   member: Member,
-  { name, founders, disks, ...parts }: FeatureParts & { founders: readonly Founder[]; disks: number },
+  { name, founders, disks, ...parts }: FeatureParts & { founders: readonly StoredFounder[]; disks: number },
 ): Members {
   const folder = `folder-${name}${'+'.repeat(disks)}`
   const own = { name, folder, peer: `${name}:7401`, clients: [], version: 'sim', format: CLUSTER_VERSION, features: 0 }

@@ -3,7 +3,7 @@ import type { Random } from '../../keeper/src/base/random.js'
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
 import type { JoinAnswer } from '../../keeper/src/features/members/types.js'
 import type { Member } from '../../keeper/src/node/types.js'
-import type { Founder, Identity, MemberDisk } from '../../keeper/src/storage/types.js'
+import type { MemberDisk, MemberIdentity, StoredFounder } from '../../keeper/src/storage/types.js'
 import { createStore } from '../../keeper/src/store/store.js'
 import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import { Ambush } from './ambush.js'
@@ -40,8 +40,8 @@ export interface KeepersOptions {
 
 /** A cluster, from its founding to the loss of all of its members. */
 interface Era {
-  readonly cluster: Pick<Identity, 'clusterId' | 'storeEpoch'>
-  readonly founders: readonly Founder[]
+  readonly cluster: Pick<MemberIdentity, 'clusterId' | 'storeEpoch'>
+  readonly founders: readonly StoredFounder[]
   readonly raft: RaftChecker
 }
 
@@ -66,7 +66,7 @@ export const calmPlan: MemberPlan = {
 /** The longest that anything takes which is waited for. */
 const patienceMs = 10_000
 
-const foundersFrom = (first: number, count: number): Founder[] =>
+const foundersFrom = (first: number, count: number): StoredFounder[] =>
   Array.from({ length: count }, (_, at) => first + at).map((id) => ({
     id,
     name: `n${id}`,

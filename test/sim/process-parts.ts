@@ -1,7 +1,7 @@
 import type { Random } from '../../keeper/src/base/random.js'
 import type { MemberOptions } from '../../keeper/src/node/options.js'
 import type { Member } from '../../keeper/src/node/types.js'
-import type { Founder, Identity } from '../../keeper/src/storage/types.js'
+import type { MemberIdentity, StoredFounder } from '../../keeper/src/storage/types.js'
 import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import type { RaftChecker } from './checkers/raft.js'
 import type { Encounters } from './encounters.js'
@@ -17,9 +17,9 @@ export interface ProcessParts {
   readonly name: string
   /** The cluster knows another folder under its name. */
   readonly lostDisk: boolean
-  readonly cluster: Pick<Identity, 'clusterId' | 'storeEpoch'>
+  readonly cluster: Pick<MemberIdentity, 'clusterId' | 'storeEpoch'>
   /** Members of the cluster when it began. */
-  readonly founders: readonly Founder[]
+  readonly founders: readonly StoredFounder[]
   readonly time: VirtualTime
   readonly random: Random
   readonly trace: Trace

@@ -6,7 +6,7 @@ import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import type { TestHub } from '../../keeper/src/session/testing/test-hub.js'
 import { openMemberDisk } from '../../keeper/src/storage/member-disk.js'
 import { openReopeningDisk } from '../../keeper/src/storage/reopening-disk.js'
-import type { Identity, MemberDisk } from '../../keeper/src/storage/types.js'
+import type { MemberDisk, MemberIdentity } from '../../keeper/src/storage/types.js'
 import type { RaftChecker } from './checkers/raft.js'
 import { DoubleDisk } from './disk/double-disk.js'
 import type { Fault, RestFault, WriteFault } from './disk/faults.js'
@@ -219,7 +219,7 @@ export class SimProcess {
     this.#furnished = false
   }
 
-  get #identity(): Identity {
+  get #identity(): MemberIdentity {
     return { ...this.#parts.cluster, memberId: this.id, memberName: this.name }
   }
 

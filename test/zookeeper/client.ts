@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import { parseHostPort } from '../../keeper/src/base/address.js'
-import { Frames, type JuteReader, JuteWriter, Op } from '../../keeper/src/features/zookeeper/wire.js'
+import { FrameCutter, type JuteReader, JuteWriter, Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { openAcl } from '../../keeper/src/store/tree/acl.js'
 import type { Acl } from '../../keeper/src/store/tree/types.js'
 
@@ -104,7 +104,7 @@ export class ZkClient {
     const hello = new JuteWriter().begin().int(0).long(zxid).int(timeoutMs).id(session).buffer(password)
     client.socket.write(hello.end().take())
     return new Promise((resolve, reject) => {
-      const frames = new Frames()
+      const frames = new FrameCutter()
       let take = (from: JuteReader): void => {
         from.int()
         Object.assign(client, { timeoutMs: from.int(), session: from.id(), password: from.buffer() })

@@ -4,7 +4,7 @@ import { fork } from 'node:child_process'
 import { mkdir } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { type Installed, type Job, type Notice, TransientError } from '../install/job.js'
+import { type Installed, type InstallJob, type Notice, TransientError } from '../install/job.js'
 import { limits } from '../limits.js'
 import { removeTree } from '../permissions/as-user.js'
 import { isUrl } from './wanted.js'
@@ -32,7 +32,7 @@ class Pool {
 const pools = new Map<string, Pool>()
 
 /** Runs the installer and retries transient failures. The caller removes `job.work`. Its errors are for people. */
-export async function runInstaller(job: Job, onProgress: (text: string) => void): Promise<Installed> {
+export async function runInstaller(job: InstallJob, onProgress: (text: string) => void): Promise<Installed> {
   const { from } = job.artefact
   const server = isUrl(from) && URL.canParse(from) ? new URL(from).host : ''
   const pool = pools.get(server) ?? new Pool()
@@ -52,7 +52,7 @@ export async function runInstaller(job: Job, onProgress: (text: string) => void)
 }
 
 /** Settles when the child has exited. The job goes over IPC, so that a login never appears in a command line. */
-function runOnce(job: Job, onProgress: (text: string) => void): Promise<Installed> {
+function runOnce(job: InstallJob, onProgress: (text: string) => void): Promise<Installed> {
   return new Promise((resolve, reject) => {
     const child = fork(installer, { cwd: job.folders[0], execArgv: [], stdio: ['ignore', 'ignore', 'ignore', 'ipc'] })
     let outcome: Installed | Error | undefined

@@ -10,9 +10,9 @@ import { createBrotliDecompress, createUnzip } from 'node:zlib'
 import { fileNameOf } from '../artefacts/wanted.js'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
-import { type Copied, type Job, TransientError } from './job.js'
+import { type Copied, type InstallJob, TransientError } from './job.js'
 import { proxyFor } from './proxies.js'
-import type { Tree } from './tree.js'
+import type { UnpackFolder } from './tree.js'
 
 const redirects: readonly number[] = [301, 302, 303, 307, 308]
 const isTransient = (status: number): boolean => status === 408 || status === 429 || (status >= 500 && status !== 501)
@@ -25,7 +25,7 @@ const decoders: ReadonlyMap<string, () => Transform> = new Map([
 ])
 
 /** Downloads into `to`. Errors name only a URL's host, because URLs may hold credentials. May reject TransientError. */
-export async function download(job: Job, to: Tree, onProgress: (text: string) => void): Promise<Copied> {
+export async function download(job: InstallJob, to: UnpackFolder, onProgress: (text: string) => void): Promise<Copied> {
   const { from, sha256 } = job.artefact
   if (!from.startsWith('https://') || sha256 === undefined) throw new Error('a URL needs https and a sha256')
   const url = URL.parse(from)
@@ -81,7 +81,7 @@ export async function download(job: Job, to: Tree, onProgress: (text: string) =>
 }
 
 /** Undoes a Content-Encoding that the server applied unasked. Resolves with the checksum of the decoded file. */
-async function decode(tree: Tree, name: string, encoding: string): Promise<string | undefined> {
+async function decode(tree: UnpackFolder, name: string, encoding: string): Promise<string | undefined> {
   const decoder = decoders.get(encoding)?.()
   if (!decoder) return undefined
   // The file is opened first, because `save` replaces it under the same name.

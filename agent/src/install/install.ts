@@ -4,16 +4,16 @@ import { existsSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileNameOf, isTarName, isUrl } from '../artefacts/wanted.js'
 import { formatOf } from './formats.js'
-import type { Installed, Job } from './job.js'
+import type { Installed, InstallJob } from './job.js'
 import { copyLocal } from './local.js'
-import { DiskBudget, Tree } from './tree.js'
+import { DiskBudget, UnpackFolder } from './tree.js'
 
 /** Copies or downloads the artefact, verifies it and unpacks it. Rejects with a human-readable reason. */
-export async function install(job: Job, onProgress: (text: string) => void): Promise<Installed> {
+export async function install(job: InstallJob, onProgress: (text: string) => void): Promise<Installed> {
   const { artefact, work } = job
   const name = fileNameOf(artefact)
   const budget = new DiskBudget(work)
-  const copy = new Tree(join(work, 'copy'), budget)
+  const copy = new UnpackFolder(join(work, 'copy'), budget)
   const { sum, isFolder, isPublic } = isUrl(artefact.from)
     ? await (await import('./download.js')).download(job, copy, onProgress)
     : await copyLocal(job, copy)
@@ -32,9 +32,13 @@ export async function install(job: Job, onProgress: (text: string) => void): Pro
 }
 
 /** Unpacks an archive into a new tree. Returns undefined if the file is not an archive. */
-async function unpacked({ artefact, work, user }: Job, file: string, budget: DiskBudget): Promise<Tree | undefined> {
+async function unpacked(
+  { artefact, work, user }: InstallJob,
+  file: string,
+  budget: DiskBudget,
+): Promise<UnpackFolder | undefined> {
   const format = formatOf(file)
-  const tree = new Tree(join(work, 'unpacked'), budget)
+  const tree = new UnpackFolder(join(work, 'unpacked'), budget)
   if (format && (await (await import('./unpack.js')).unpack({ file, format, user }, tree))) return tree
   if (isTarName(fileNameOf(artefact))) throw new Error('it is not a tar or zip archive')
   return undefined

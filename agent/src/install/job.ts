@@ -4,7 +4,7 @@ import type { AllowList, User } from '../permissions/allow-list.js'
 import type { WantedArtefact } from '../protocol.js'
 
 /** The request to install one artefact. */
-export interface Job {
+export interface InstallJob {
   readonly artefact: WantedArtefact
   readonly user: User
   readonly folders: AllowList['folders']

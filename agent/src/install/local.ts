@@ -8,8 +8,8 @@ import { fileNameOf } from '../artefacts/wanted.js'
 import { codeOf } from '../errors.js'
 import { pathFrom, pathOf, type User, whyOutOfReach } from '../permissions/allow-list.js'
 import { isBelow } from '../permissions/bindings.js'
-import type { Copied, Job } from './job.js'
-import { specialFile, type Tree } from './tree.js'
+import type { Copied, InstallJob } from './job.js'
+import { specialFile, type UnpackFolder } from './tree.js'
 
 type Ids = Pick<User, 'uid' | 'gid'>
 
@@ -31,7 +31,7 @@ function asUser<Result>({ uid, gid }: Ids, work: () => Result): Result {
 }
 
 /** Copies a local artefact into `to`. The installer's working folder must be the first of `job.folders`. */
-export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
+export async function copyLocal(job: InstallJob, to: UnpackFolder): Promise<Copied> {
   const { artefact, folders, dataDir, user } = job
   const path = resolve(folders[0], artefact.from)
   const source = new Source(user, to)
@@ -69,10 +69,10 @@ class Source {
   /** True while every user could read all files so far. It is tracked only for a role that runs as root. */
   isPublic: boolean
   readonly #user: User
-  readonly #to: Tree
+  readonly #to: UnpackFolder
   readonly #sums: { readonly path: Buffer; readonly sum: string }[] = []
 
-  constructor(user: User, to: Tree) {
+  constructor(user: User, to: UnpackFolder) {
     this.#user = user
     this.#to = to
     this.isPublic = user.uid === 0

@@ -2,12 +2,12 @@
 
 import { reasonOf } from '../errors.js'
 import { install } from './install.js'
-import { type Job, type Notice, TransientError } from './job.js'
+import { type InstallJob, type Notice, TransientError } from './job.js'
 
 const send = (notice: Notice): void => void process.send?.(notice, undefined, undefined, () => {})
 
 process.on('disconnect', () => process.exit())
-process.once('message', (job: Job) => {
+process.once('message', (job: InstallJob) => {
   install(job, (progress) => send({ progress })).then(
     (installed) => send({ installed }),
     (error: unknown) =>

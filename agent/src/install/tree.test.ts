@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
 import { isBelow } from '../permissions/bindings.js'
-import { DiskBudget, Tree } from './tree.js'
+import { DiskBudget, UnpackFolder } from './tree.js'
 
 test('random links are refused exactly when the kernel follows one of them out', async () => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'keeper-tree-')))
@@ -16,7 +16,7 @@ test('random links are refused exactly when the kernel follows one of them out',
     const links = ['x', 'd/y'].map((path) => [path, [0, 1, 2].map(() => pick(['..', '.', 'd', 'x', 'y'])).join('/')])
     const real = join(folder, `real-${round}`)
     mkdirSync(join(real, 'd'), { recursive: true })
-    const tree = new Tree(join(folder, `tree-${round}`), new DiskBudget(folder))
+    const tree = new UnpackFolder(join(folder, `tree-${round}`), new DiskBudget(folder))
     for (const [path, target] of links) {
       symlinkSync(target, join(real, path))
       tree.link(path, target)

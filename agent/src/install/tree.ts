@@ -77,7 +77,7 @@ export interface FileFacts {
 type Entry = 'folder' | 'file' | { readonly target: string }
 
 /** The folder that an artefact is written to. Its methods take untrusted archive paths, and throw for unsafe ones. */
-export class Tree {
+export class UnpackFolder {
   readonly root: string
   readonly budget: DiskBudget
   /** By the path without `.` and empty parts. The root is `.`. */

@@ -14,7 +14,7 @@ import { limits } from '../limits.js'
 import type { User } from '../permissions/allow-list.js'
 import { idsOf } from '../permissions/as-user.js'
 import { type Format, isTarHeader, TAR_BLOCK_BYTES } from './formats.js'
-import { type FileWriter, specialFile, type Tree } from './tree.js'
+import { type FileWriter, specialFile, type UnpackFolder } from './tree.js'
 import { ZipReader } from './zip-reader.js'
 
 export interface Archive {
@@ -25,7 +25,7 @@ export interface Archive {
 }
 
 /** Unpacks into `tree`. Resolves false for a compressed file without a tar archive. Its errors are for people. */
-export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
+export async function unpack(archive: Archive, tree: UnpackFolder): Promise<boolean> {
   const { format, file } = archive
   if (format === '7z' || format === 'rar') throw new Error(`it is a ${format} archive: pack it with tar or zip`)
   if (format === 'zip') return unzip(file, tree).then(() => true)
@@ -128,7 +128,10 @@ function supported(entry: EntryData): EntryData {
   return entry
 }
 
-function addEntry({ path, type, linkpath = '', mode = 0, mtime }: EntryData, tree: Tree): FileWriter | undefined {
+function addEntry(
+  { path, type, linkpath = '', mode = 0, mtime }: EntryData,
+  tree: UnpackFolder,
+): FileWriter | undefined {
   if (type === 'File' || type === 'OldFile' || type === 'ContiguousFile') return tree.file(path, { mode, mtime })
   if (type === 'Directory' || type === 'GNUDumpDir') tree.folder(path)
   else if (type === 'SymbolicLink') tree.link(path, linkpath)
@@ -144,7 +147,7 @@ const unixMakers: readonly number[] = [3, 19]
 
 type ReadEntry = () => ReturnType<ZipReader['chunksOf']>
 
-async function unzip(file: string, tree: Tree): Promise<void> {
+async function unzip(file: string, tree: UnpackFolder): Promise<void> {
   const refuse = (cause: unknown): Promise<never> => Promise.reject(damaged(cause))
   using reader = new ZipReader(file)
   const options = { decodeStrings: false, autoClose: false }
@@ -156,7 +159,7 @@ async function unzip(file: string, tree: Tree): Promise<void> {
   for (const entry of entries) await addZipEntry(entry, () => reader.chunksOf(zip, entry), tree)
 }
 
-async function addZipEntry(entry: Entry, read: ReadEntry, tree: Tree): Promise<void> {
+async function addZipEntry(entry: Entry, read: ReadEntry, tree: UnpackFolder): Promise<void> {
   // Info-ZIP and macOS write UTF-8 names without setting the flag.
   const flags = isUtf8(entry.fileNameRaw) ? UTF8_FLAG : 0
   const path = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false)

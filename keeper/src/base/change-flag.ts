@@ -1,7 +1,7 @@
 import type { Clock } from './clock.js'
 
 /** A dirty flag with one waiter. Several changes between two waits wake the waiter once. */
-export class Changes {
+export class ChangeFlag {
   readonly #signal: AbortSignal
   #dirty = false
   #wake: (() => void) | undefined

@@ -4,7 +4,7 @@ import { fsync, readFileSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 
-export interface Platform {
+export interface OperatingSystem {
   /** /proc describes the processes. */
   readonly hasProc: boolean
   /** A process can signal another. Windows can only end it, and sends Ctrl-C to every process of the console. */
@@ -22,7 +22,7 @@ export interface Platform {
   readonly defaultEditor: string
 }
 
-export function platformOf(name: NodeJS.Platform): Platform {
+export function platformOf(name: NodeJS.Platform): OperatingSystem {
   const isPosix = name !== 'win32'
   return {
     hasProc: name === 'linux',
@@ -38,23 +38,23 @@ export function platformOf(name: NodeJS.Platform): Platform {
 }
 
 /** The platform of this process. */
-export const platform: Platform = platformOf(process.platform)
+export const platform: OperatingSystem = platformOf(process.platform)
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
 export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)
 
 /** Makes the names in a folder durable. Does nothing on Windows, which refuses the call. */
-export async function syncFolder(folder: string, on: Platform = platform): Promise<void> {
+export async function syncFolder(folder: string, on: OperatingSystem = platform): Promise<void> {
   if (!on.syncsFolders) return
   const handle = await open(folder, 'r')
   await syncFile(handle).finally(() => handle.close())
 }
 
 /** A file's path with `/` between its parts, as the names of configs have it. */
-export const withSlashes = (path: string, on: Platform = platform): string => path.replaceAll(on.separator, '/')
+export const withSlashes = (path: string, on: OperatingSystem = platform): string => path.replaceAll(on.separator, '/')
 
 /** The text of a file below /proc; undefined if the system has no such file. */
-export function readProc(path: string, on: Platform = platform): string | undefined {
+export function readProc(path: string, on: OperatingSystem = platform): string | undefined {
   try {
     return on.hasProc ? readFileSync(`/proc/${path}`, 'utf8') : undefined
   } catch {

@@ -4,7 +4,7 @@ import { durationOf } from './duration-text.js'
 import { invalidArgument } from './errors.js'
 
 /** The first and the last millisecond that a time names: `14:05` is a minute, and `2026-03-01` a day. Unix time. */
-export interface Span {
+export interface TimeSpan {
   readonly firstMs: number
   readonly lastMs: number
 }
@@ -14,7 +14,7 @@ export interface Span {
  * ISO time; and `now`. A time without a zone is local. A clock time is the first one from `fromMs` on, if that is
  * given. Throws E_INVALID_ARGUMENT, whose message begins with `what`.
  */
-export function parseTime(what: string, given: string, nowMs: number, fromMs?: number): Span {
+export function parseTime(what: string, given: string, nowMs: number, fromMs?: number): TimeSpan {
   const text = given.trim().toLowerCase()
   const agoMs = text === 'now' ? 0 : agoOf(text)
   const wallMs = Math.max(0, Math.round(nowMs - agoMs))
@@ -59,14 +59,14 @@ const moment =
 
 const dateOf = (wallMs: number): string | undefined => new Date(wallMs).toJSON()?.slice(0, 10)
 
-function momentOf(text: string, nowMs: number, fromMs: number | undefined): Span | undefined {
+function momentOf(text: string, nowMs: number, fromMs: number | undefined): TimeSpan | undefined {
   const [, date, hour, rest, half, zone = ''] = moment.exec(text) ?? []
   // A bare number is no clock time: an hour needs minutes, or am or pm. Without an hour, a date is required.
   const isClockTime = half ? Number(hour) <= 12 : Boolean(rest)
   if (hour === undefined ? !date : !isClockTime) return undefined
   const offset = /\d/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : zone && 'Z'
   const at = (day: string | undefined, time: string): number => Date.parse(`${day}T${time}${offset}`)
-  const spanOn = (day: string | undefined): Span => {
+  const spanOn = (day: string | undefined): TimeSpan => {
     if (hour === undefined) return { firstMs: at(day, '00:00'), lastMs: at(day, '23:59:59.999') }
     const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour)
     const firstMs = at(day, `${String(hours).padStart(2, '0')}${rest ?? ':00'}`)

@@ -3,9 +3,14 @@ import type { Command } from 'commander'
 import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { shellWord } from '../base/safe-text.js'
-import { type Connection, type ConnectionOptions, connectionOf, connectionVariables } from '../client/connection.js'
+import {
+  type ConnectionOptions,
+  type ConnectionSettings,
+  connectionOf,
+  connectionVariables,
+} from '../client/connection.js'
 import { LazyClient } from '../client/lazy-client.js'
-import type { Choice } from '../client/sites/choice.js'
+import type { SiteChoice } from '../client/sites/choice.js'
 import type { SitesFile } from '../client/sites/file.js'
 import type { Joining } from '../client/sites/joining.js'
 import { checkNamespace } from '../session/wire/names.js'
@@ -111,7 +116,7 @@ async function runWhereChosen<Options, Args>(run: Run<Options, Args>): Promise<n
 
 async function runAtOne<Options, Args>(
   run: Run<Options, Args>,
-  connection: Connection,
+  connection: ConnectionSettings,
   ofSite?: FromFile,
   siteOption = '',
 ): Promise<number | undefined> {
@@ -131,7 +136,7 @@ async function runAtOne<Options, Args>(
   }
 }
 
-async function runAtSeveral<Options, Args>(run: Run<Options, Args>, choice: Choice): Promise<number | undefined> {
+async function runAtSeveral<Options, Args>(run: Run<Options, Args>, choice: SiteChoice): Promise<number | undefined> {
   const { command, body, args } = run
   const { atSites } = run.how
   if (!atSites) throw oneSiteError(`\`keeper ${nameOf(command)}\``)

@@ -4,8 +4,8 @@ import type { ChangeSetView__Output, PublishResult__Output } from '@keeper/proto
 import { briefList } from '../base/brief-list.js'
 import { ExitCode } from '../base/errors.js'
 import { oneLine } from '../base/one-line.js'
-import type { Wait } from '../client/following.js'
-import { namesOf, sendUndo, stayingOf, type Target } from '../client/undoing.js'
+import type { WaitGoal } from '../client/following.js'
+import { namesOf, sendUndo, stayingOf, type UndoTarget } from '../client/undoing.js'
 import { confirmed } from './input/confirm.js'
 import { type GuardOptions, maxAffectedOf } from './input/guarded.js'
 import { parseSpread, type WaitOptions } from './input/waiting.js'
@@ -78,9 +78,9 @@ export async function confirmUndo(
 /** Returns the exit code. */
 export async function undoTarget(
   context: Context,
-  target: Target,
+  target: UndoTarget,
   options: UndoOptions,
-  wait: Wait | undefined,
+  wait: WaitGoal | undefined,
 ): Promise<number> {
   const { output } = context
   const { reason, dryRun = false } = options
@@ -94,7 +94,7 @@ export async function undoTarget(
 }
 
 function afterLines(
-  { set }: Target,
+  { set }: UndoTarget,
   { changed, deltas, secret }: PublishResult__Output,
   staying: readonly string[],
   siteOption: string,

@@ -13,7 +13,7 @@ export interface ActionWait {
   readonly watched: Unfinished
 }
 
-export interface Awaited {
+export interface ActionEnd {
   /** The last answer. Its verdict is still `pending` after an interrupt, or with a `timeout`. */
   readonly view: ActionView__Output | undefined
   readonly timeout?: KeeperError
@@ -23,7 +23,7 @@ export async function awaitAction(
   context: ClientContext,
   revision: string,
   { timeoutMs, silentMs, watched }: ActionWait,
-): Promise<Awaited> {
+): Promise<ActionEnd> {
   const { client, namespace } = context
   let view: ActionView__Output | undefined
   const unfinished = async (): Promise<readonly Unfinished[]> => {

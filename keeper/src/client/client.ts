@@ -30,7 +30,7 @@ const OWN_RELEASE = { 'keeper-release': versionNumber }
 const reads: ReadonlySet<string> = new Set(['Status', 'List', 'Get', 'History', 'Ledger', 'Pending', 'Hosts', 'Range'])
 
 /** What a client may ask endpoints before it admits one. */
-export interface Questions {
+export interface EndpointQuestions {
   /** Sends no token. With a hash that it lacks, a keeper needs a quorum. */
   identity(endpoint: string, tokenHash?: string, waitMs?: number): Promise<ResponseOf<'cluster', 'Identify'>>
 }
@@ -39,7 +39,7 @@ export interface ClientOptions extends TokenSource {
   readonly deadlineMs?: number
   readonly tls?: TlsFiles | undefined
   /** Runs for each endpoint before the token goes there. It rejects to refuse the endpoint. */
-  readonly admit?: (endpoint: string, ask: Questions) => Promise<void>
+  readonly admit?: (endpoint: string, ask: EndpointQuestions) => Promise<void>
   /** Skips the refusal of keepers before 0.14.0. Only for requests that every release understands. */
   readonly takesAnyRelease?: boolean
 }

@@ -25,14 +25,14 @@ export const connectionVariables: Readonly<Record<keyof ConnectionOptions, strin
   tokenFile: 'KEEPER_TOKEN_FILE',
 }
 
-export interface Connection extends ClientOptions {
+export interface ConnectionSettings extends ClientOptions {
   readonly endpoints: readonly string[]
   /** For a site with a token: the refusal of an address that must not get the token, whatever answers there. */
   readonly refusalOf?: (address: string) => KeeperError | undefined
 }
 
 /** Throws E_INVALID_ARGUMENT. */
-export const connectionOf = (options: ConnectionOptions, token: string | undefined): Connection => ({
+export const connectionOf = (options: ConnectionOptions, token: string | undefined): ConnectionSettings => ({
   endpoints: parseEndpoints(options.endpoints),
   tls: tlsFiles(options),
   token: token || undefined,

@@ -10,7 +10,7 @@ import type { ClientContext } from './types.js'
 type Rollouts = readonly RolloutView__Output[]
 
 /** The goal of a wait: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
-export interface Wait {
+export interface WaitGoal {
   readonly share: number
   readonly count: number
   readonly selector: Readonly<Record<string, string>>
@@ -43,7 +43,7 @@ export interface Selection {
 export async function selectionOf(
   context: ClientContext,
   changed: Changed,
-  wait: Wait,
+  wait: WaitGoal,
 ): Promise<Selection | undefined> {
   if (Object.keys(wait.selector).length === 0) return undefined
   const [all, some] = await Promise.all(
@@ -52,7 +52,7 @@ export async function selectionOf(
   return all && some && { all: all.processes, selected: some.processes }
 }
 
-export async function awaitChange(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
+export async function awaitChange(context: ClientContext, changed: Changed, wait: WaitGoal): Promise<Waited> {
   const beganAt = performance.now()
   const rolled = changed.hasRollout ? await awaitRollout(context, changed, wait) : { rollouts: [] }
   if (rolled.rollouts.some((one) => one.state !== 'done' || one.undone.length > 0 || isUnreached(one))) return rolled
@@ -87,7 +87,7 @@ export function objectionTo({ enough, verdict }: FollowView__Output): 'bad' | 'i
 export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
 
 /** A majority waits for the end of a rollout, for as long as that moves. Any other goal ends when it is reached. */
-export async function awaitRollout(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited> {
+export async function awaitRollout(context: ClientContext, changed: Changed, wait: WaitGoal): Promise<Waited> {
   const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
   const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
   let before: Rollouts = []
@@ -131,7 +131,7 @@ export const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
 async function isPartialGoalReached(
   context: ClientContext,
   changed: Changed,
-  wait: Wait,
+  wait: WaitGoal,
   views: Rollouts,
 ): Promise<boolean> {
   const sum = (field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
@@ -143,7 +143,7 @@ async function isPartialGoalReached(
 }
 
 /** At each timeout it starts a new wait, for as long as `extendsTimeout` holds. */
-async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wait): Promise<Waited['view']> {
+async function awaitProcesses(context: ClientContext, changed: Changed, wait: WaitGoal): Promise<Waited['view']> {
   let view: FollowView__Output | undefined
   const isExtended = (): boolean => view !== undefined && extendsTimeout(view, wait)
   do {
@@ -169,19 +169,19 @@ const failuresIn = ({ rejected, failed, settling }: FollowView__Output): number 
   rejected + failed + (settling?.unhealthy ?? 0)
 
 /** True while agents are starting processes or metrics are awaited, and enough processes could still reach the goal. */
-function extendsTimeout(view: FollowView__Output, wait: Wait): boolean {
+function extendsTimeout(view: FollowView__Output, wait: WaitGoal): boolean {
   if (!wait.hasDefaultTimeout || view.enough || !view.settling?.deploying) return false
   return view.verdict?.state === 'pending' || view.processes - failuresIn(view) >= neededOf(view.processes, wait)
 }
 
 /** How many processes the goal needs. The 1e-9 keeps a floating-point error from rounding up to one more. */
-export const neededOf = (processes: number, { share, count }: Wait): number =>
+export const neededOf = (processes: number, { share, count }: WaitGoal): number =>
   count > 0 ? count : Math.ceil(processes * share - 1e-9)
 
 const requestOf = (
   { namespace }: ClientContext,
   { names, revision }: Changed,
-  { share, count, selector }: Wait,
+  { share, count, selector }: WaitGoal,
   timeoutMs: number,
 ): FollowRequest => ({
   namespace,
@@ -200,7 +200,7 @@ const VIEW_TIMEOUT_MS = 15_000
 export async function viewNow(
   context: ClientContext,
   changed: Changed,
-  wait: Wait,
+  wait: WaitGoal,
   watchMs?: number,
 ): Promise<FollowView__Output | undefined> {
   const request = () => ({ ...requestOf(context, changed, wait, 1), ...(watchMs !== undefined && { watchMs }) })

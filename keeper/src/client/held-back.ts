@@ -2,7 +2,7 @@
 
 import type { LedgerRow__Output } from '@keeper/proto'
 import { groupBy } from '../base/lists.js'
-import type { Client } from './lazy-client.js'
+import type { CommandClient } from './lazy-client.js'
 
 /** Processes of one role that stay behind the live value of one config. */
 export interface HeldBack {
@@ -26,7 +26,7 @@ const keyOf = ({ cluster, role, name, revision, wantedRevision, standing }: Ledg
   [cluster, role, name, revision, wantedRevision, standing].join(' ')
 
 /** Reads the ledger, so it knows only the processes that have a session. Rejects as the client does. */
-export async function findHeldBack(client: Client, namespace: string): Promise<HeldBack[]> {
+export async function findHeldBack(client: CommandClient, namespace: string): Promise<HeldBack[]> {
   const { rows } = await client.call('configs', 'Ledger', { namespace })
   const behind = rows
     .filter(({ standing }) => standings.has(standing))

@@ -1,10 +1,10 @@
 import type { ClientOptions, KeeperClient } from './client.js'
 
 /** The client's interface for commands. */
-export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother' | 'passOver'>
+export type CommandClient = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother' | 'passOver'>
 
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
-export class LazyClient implements Client {
+export class LazyClient implements CommandClient {
   readonly #endpoints: readonly string[]
   readonly #options: ClientOptions
   #client: Promise<KeeperClient> | undefined
@@ -14,13 +14,13 @@ export class LazyClient implements Client {
     this.#options = options
   }
 
-  readonly call: Client['call'] = async (service, method, request, waitMs) =>
+  readonly call: CommandClient['call'] = async (service, method, request, waitMs) =>
     (await this.#loaded()).call(service, method, request, waitMs)
 
-  readonly watch: Client['watch'] = async (service, method, request) =>
+  readonly watch: CommandClient['watch'] = async (service, method, request) =>
     (await this.#loaded()).watch(service, method, request)
 
-  readonly stream: Client['stream'] = async (...args) => (await this.#loaded()).stream(...args)
+  readonly stream: CommandClient['stream'] = async (...args) => (await this.#loaded()).stream(...args)
 
   async passOver(): Promise<boolean> {
     return (await this.#loaded()).passOver()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
-import type { Client } from './lazy-client.js'
+import type { CommandClient } from './lazy-client.js'
 import { followStream } from './repeating.js'
 import { withRetries } from './retry.js'
 import type { StreamCall } from './streams.js'
@@ -39,7 +39,7 @@ function followed(streams: readonly { readonly answers: readonly number[]; reado
     } as unknown as StreamCall<never, never>
   }
   const context = {
-    client: { watch } as unknown as Client,
+    client: { watch } as unknown as CommandClient,
     notify: () => {},
     signal: new AbortController().signal,
   }

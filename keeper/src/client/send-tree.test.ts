@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
-import type { Client } from './lazy-client.js'
+import type { CommandClient } from './lazy-client.js'
 import { sendTree } from './send-tree.js'
 import type { StreamCall } from './streams.js'
 
@@ -29,7 +29,7 @@ async function asked(calls: readonly Call[]) {
     } as unknown as StreamCall<never, never>
   }
   const context = {
-    client: { stream } as unknown as Client,
+    client: { stream } as unknown as CommandClient,
     notify: (event) => event.kind === 'retrying' && said.push(event.error.code),
     signal: new AbortController().signal,
   }

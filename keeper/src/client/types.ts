@@ -1,13 +1,13 @@
 import type { Diagnostic__Output, FollowView__Output, RolloutView__Output } from '@keeper/proto'
 import type { KeeperError } from '../base/errors.js'
-import type { Connection } from './connection.js'
-import type { Client } from './lazy-client.js'
+import type { ConnectionSettings } from './connection.js'
+import type { CommandClient } from './lazy-client.js'
 
 /** What the functions of the client need from their caller. */
 export interface ClientContext {
   /** How `client` connects. Absent if the caller has made the client itself. */
-  readonly connection?: Connection
-  readonly client: Client
+  readonly connection?: ConnectionSettings
+  readonly client: CommandClient
   /** A separate set of configs and records in one keeper cluster. */
   readonly namespace: string
   /** Ends long work cleanly. */

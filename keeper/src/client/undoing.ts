@@ -10,7 +10,7 @@ import { authorOf } from './git/author.js'
 import type { ClientContext } from './types.js'
 
 /** What to undo. */
-export interface Target {
+export interface UndoTarget {
   readonly set: ChangeSetView__Output
   /** The config, role or secret that the user named. */
   readonly only?: string
@@ -19,13 +19,13 @@ export interface Target {
 export const isRevision = (text: string): boolean => /^r\d+$/.test(text)
 
 /** The target for a change set that the user's `what` has selected. */
-export function targetOf(set: ChangeSetView__Output, what: string): Target {
+export function targetOf(set: ChangeSetView__Output, what: string): UndoTarget {
   const isName = !set.id.startsWith(what) && !isRevision(what)
   return { set, ...(isName && { only: what }) }
 }
 
 /** The configs of the change set that the undo of a name leaves as they are. */
-export function stayingOf({ set, only }: Target, { deltas }: PublishResult__Output): string[] {
+export function stayingOf({ set, only }: UndoTarget, { deltas }: PublishResult__Output): string[] {
   if (only === undefined || set.secret) return []
   const undone = new Set(deltas.map(({ name }) => name))
   return namesOf(set).filter((name) => !undone.has(name))
@@ -33,16 +33,16 @@ export function stayingOf({ set, only }: Target, { deltas }: PublishResult__Outp
 
 export const namesOf = ({ names, removed }: ChangeSetView__Output): string[] => [...names, ...removed]
 
-export type FoundChangeSet = FoundChangeSet__Output & Pick<Target, 'set'>
+export type FoundUndoTarget = FoundChangeSet__Output & Pick<UndoTarget, 'set'>
 
 /** Asks the keeper which change set is meant. Rejects with E_NOT_FOUND. */
 export const findChangeSet = async (
   client: ClientContext['client'],
   request: FindChangeSetRequest,
-): Promise<FoundChangeSet> =>
-  (await client.call('changes', 'FindChangeSet', { ...request, author: await authorOf() })) as FoundChangeSet
+): Promise<FoundUndoTarget> =>
+  (await client.call('changes', 'FindChangeSet', { ...request, author: await authorOf() })) as FoundUndoTarget
 
-export interface UndoRequest {
+export interface UndoSettings {
   readonly reason: string
   readonly dryRun: boolean
   readonly spreadMs: number
@@ -52,8 +52,8 @@ export interface UndoRequest {
 
 export async function sendUndo(
   { client, namespace }: ClientContext,
-  { set, only }: Target,
-  { reason, dryRun, spreadMs, maxAffected }: UndoRequest,
+  { set, only }: UndoTarget,
+  { reason, dryRun, spreadMs, maxAffected }: UndoSettings,
 ): Promise<PublishResult__Output> {
   const undo = { namespace, changeSet: set.id, author: await authorOf(), reason, spreadMs }
   if (only !== undefined)

@@ -18,7 +18,7 @@ import { isProxied, roleFileName } from '../model/role.js'
 import { type Outdated, outdatedOf } from '../model/versions.js'
 import { decodeSnapshot } from '../node/snapshots/format.js'
 import { systemKeysIn } from '../store/tables.js'
-import type { Client } from './lazy-client.js'
+import type { CommandClient } from './lazy-client.js'
 import { untilStopped } from './until-stopped.js'
 
 export interface UpgradeFindings {
@@ -35,7 +35,7 @@ type Placements = readonly (readonly [path: string, placement: PlacementRecord])
  * The snapshot is not kept, and does not count as a backup. Rejects as the client does.
  */
 export async function findForUpgrade(
-  client: Client,
+  client: CommandClient,
   signal: AbortSignal,
   onProgress?: (records: number) => void,
 ): Promise<UpgradeFindings> {
@@ -71,7 +71,7 @@ export async function findForUpgrade(
   }
 }
 
-async function withoutSlots(client: Client, placements: Placements): Promise<string[]> {
+async function withoutSlots(client: CommandClient, placements: Placements): Promise<string[]> {
   const found: string[] = []
   for (const role of new Set(placements.map(([path]) => roleOf(path)))) {
     const { valueJson } = await client.call('configs', 'Get', { name: roleFileName(role) })

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
-import type { LabelledReading, Reading } from '../http/metrics.js'
+import type { LabelledReading, ScrapedMetric } from '../http/metrics.js'
 import type { Route } from '../http/route.js'
 import type { QuorumWatch } from '../node/events/quorum-watch.js'
 import type { SystemKeys } from '../node/events/system-keys.js'
@@ -44,7 +44,7 @@ export interface Feature {
   /** Served on the HTTP port. */
   readonly routes?: readonly Route[]
   /** Exported at `/metrics`. */
-  readonly metrics?: readonly (Reading | LabelledReading)[]
+  readonly metrics?: readonly (ScrapedMetric | LabelledReading)[]
   /** The feature's background work. Controllers start after `start`, and stop before `stop`. */
   readonly controllers?: readonly Controller[]
   /** Starts other background work. The ports are open by then. */

@@ -1,10 +1,10 @@
 import type { Durations, Timings } from '../base/durations.js'
 import type { Member } from '../node/types.js'
 import type { SessionHub } from '../session/hub/hub.js'
-import type { HistogramReading, LabelledReading, Reading } from './metrics.js'
+import type { HistogramReading, LabelledReading, ScrapedMetric } from './metrics.js'
 
 /** A gauge of the earliest expiry among the certificates that this keeper presents or trusts; none without TLS. */
-export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly Reading[] {
+export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly ScrapedMetric[] {
   if (certificates.length === 0) return []
   const read = () => Math.min(...certificates.map(({ endsMs }) => endsMs)) / 1000
   const help = 'When the first certificate in this keeper’s chains and CA files ends, seconds since the Unix epoch.'
@@ -12,10 +12,10 @@ export function certificateReadings(certificates: readonly { readonly endsMs: nu
 }
 
 /** The keeper's metrics in `/metrics`, besides the default metrics of the Node process. */
-export function readings(member: Member, hub: SessionHub): readonly Reading[] {
+export function readings(member: Member, hub: SessionHub): readonly ScrapedMetric[] {
   const { store } = member
   const status = () => member.status()
-  const gauge = (name: string, help: string, read: () => number): Reading => ({ name, help, type: 'gauge', read })
+  const gauge = (name: string, help: string, read: () => number): ScrapedMetric => ({ name, help, type: 'gauge', read })
   return [
     gauge('keeper_raft_term', 'Current term.', () => status().term),
     gauge('keeper_raft_is_leader', '1 on the leader.', () => (status().role === 'leader' ? 1 : 0)),

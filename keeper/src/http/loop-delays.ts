@@ -3,7 +3,7 @@
 import { createHistogram, performance } from 'node:perf_hooks'
 import { type CancelTimer, type Clock, untilNext } from '../base/clock.js'
 import { limits } from '../base/limits.js'
-import type { Reading } from './metrics.js'
+import type { ScrapedMetric } from './metrics.js'
 
 const MICROS_PER_MS = 1_000
 const statistics = ['min', 'max', 'mean', 'stddev', 'p50', 'p90', 'p99'] as const
@@ -25,7 +25,7 @@ export class LoopDelays {
     this.#sleep()
   }
 
-  readonly readings: readonly Reading[] = statistics.map((statistic) => ({
+  readonly readings: readonly ScrapedMetric[] = statistics.map((statistic) => ({
     name: `nodejs_eventloop_lag_${statistic}_seconds`,
     help: `The ${statistic} of the time between two samples of the event loop, since the last scrape.`,
     type: 'gauge',

@@ -2,7 +2,7 @@ import { Counter, collectDefaultMetrics, Gauge, type Histogram, Registry } from 
 import { bucketsMs, type Durations } from '../base/durations.js'
 
 /** A metric whose value is read at each Prometheus scrape. */
-export interface Reading {
+export interface ScrapedMetric {
   readonly name: string
   readonly help: string
   readonly type: 'gauge' | 'counter'
@@ -14,7 +14,7 @@ export interface LabelledReading {
   readonly name: string
   readonly help: string
   /** Default: a gauge. */
-  readonly type?: Reading['type']
+  readonly type?: ScrapedMetric['type']
   readonly labels: readonly string[]
   readAll(): Iterable<{ readonly labels: Readonly<Record<string, string>>; readonly value: number }>
 }
@@ -29,7 +29,7 @@ export interface HistogramReading {
 const NEVER_MS = 2 ** 31 - 1
 
 /** A registry of the process's own metrics and of `readings`, which replace those of the same name. */
-export function createRegistry(readings: readonly (Reading | LabelledReading | HistogramReading)[]): Registry {
+export function createRegistry(readings: readonly (ScrapedMetric | LabelledReading | HistogramReading)[]): Registry {
   const registry = new Registry()
   // `LoopDelays` replaces the library's monitor of the event loop, which cannot be turned off.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: NEVER_MS })

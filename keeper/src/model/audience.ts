@@ -2,7 +2,7 @@
 
 import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 
-type Labels = Readonly<Record<string, string>>
+export type Labels = Readonly<Record<string, string>>
 
 /** True if every label of `when` matches. */
 export function matches(when: Selector['labels'], labels: Labels): boolean {

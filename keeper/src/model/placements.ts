@@ -1,12 +1,11 @@
 /** Reads the placements of deployed instances. */
 
 import type { StoreReader } from '../store/types.js'
+import type { Labels } from './audience.js'
 import { readRecord, readRecords } from './read.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isKept, type PlacementRecord } from './records/deploy.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 import { causeOf } from './sentences.js'
-
-type Labels = Readonly<Record<string, string>>
 
 export interface Placed {
   /** `cluster/role/instance` */

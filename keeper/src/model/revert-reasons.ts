@@ -19,7 +19,7 @@ export const HIDDEN_REASON = 'the reason needs the permission read on the role t
 
 const EVERY_NAME = ''
 
-export interface Reader {
+export interface ReadRights {
   may(permission: 'read', name: string): boolean
 }
 
@@ -33,7 +33,7 @@ export const quotesProcess = ({ author, reason = '' }: Reasoned): boolean =>
   reason !== '' && (author === KEEPER_AUTHOR || isOfFailedWave(reason))
 
 /** The reason, or `HIDDEN_REASON` if it quotes a process that the client may not read. */
-export function reasonFor(reader: Reader, store: StoreReader, by: Reasoned): string {
+export function reasonFor(reader: ReadRights, store: StoreReader, by: Reasoned): string {
   const { reason = '' } = by
   if (!quotesProcess(by) || reader.may('read', EVERY_NAME)) return reason
   const mayKnow = (revert: Revert): boolean => {

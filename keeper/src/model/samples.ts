@@ -6,7 +6,7 @@ export type Reading =
   | { readonly rate: number }
   | { readonly buckets: readonly (readonly [number | null, number])[] }
 
-export type Readings = Readonly<Record<string, Reading>>
+export type MetricReadings = Readonly<Record<string, Reading>>
 
 /** What a process says of its runtime: see Sample in session.proto. A figure that it does not measure is 0 or absent. */
 export const runtimeFields = ['heapBytes', 'gcPauseUs', 'goroutines', 'mutexWait'] as const
@@ -23,7 +23,7 @@ export interface Sample extends RuntimeFigures {
   readonly stallUs: number
   /** The time from the end of that stall to the sample. */
   readonly stallAgoMs?: number
-  readonly metrics: Readings
+  readonly metrics: MetricReadings
 }
 
 /**
@@ -64,7 +64,7 @@ export const HEAP_METRIC = 'heap_bytes'
 export const BUILT_IN_METRICS: readonly string[] = [HEAP_METRIC, 'gc_pause_ms', 'goroutines', 'load', 'errors']
 
 /** The runtime's figures as the metrics that `expect` can bound. */
-export const runtimeReadingsOf = ({ heapBytes, gcPauseUs = 0, goroutines }: RuntimeFigures): Readings => ({
+export const runtimeReadingsOf = ({ heapBytes, gcPauseUs = 0, goroutines }: RuntimeFigures): MetricReadings => ({
   ...(heapBytes && { [HEAP_METRIC]: { value: heapBytes }, gc_pause_ms: { value: gcPauseUs / 1_000 } }),
   ...(goroutines && { goroutines: { value: goroutines } }),
 })

@@ -3,7 +3,7 @@
 import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
-import { matches } from './audience.js'
+import { type Labels, matches } from './audience.js'
 import { readPlaced } from './placements.js'
 import { roleOf } from './process.js'
 import { readRecords } from './read.js'
@@ -11,8 +11,6 @@ import { AGENT_ROLE } from './records/deploy.js'
 import type { InstanceRecord } from './records/process.js'
 import { labelsOf } from './records/process.js'
 import { DEFAULT_NAMESPACE } from './records.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** The processes that have all these labels. Cluster, role and instance are labels, too. */
 export interface ProcessSelector {

@@ -43,13 +43,13 @@ export interface MemberOptions {
 type Surroundings = 'disk' | 'clock' | 'random' | 'logger' | 'timings' | 'createStore' | 'voters' | 'transport'
 
 /** The options with all defaults filled in. */
-export interface Settings extends Required<Omit<MemberOptions, Surroundings | 'flush'>> {
+export interface FilledOptions extends Required<Omit<MemberOptions, Surroundings | 'flush'>> {
   readonly flush: FlushPolicy
   /** How long a proposal or a read waits for a leader or an answer. */
   readonly timeoutTicks: number
 }
 
-export function settingsOf(options: MemberOptions): Settings {
+export function settingsOf(options: MemberOptions): FilledOptions {
   const electionTimeoutTicks = options.electionTimeoutTicks ?? 10
   return {
     tickMs: options.tickMs ?? 100,

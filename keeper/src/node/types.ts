@@ -2,8 +2,8 @@
 
 import type { KeeperError } from '../base/errors.js'
 import type { ProgressState } from '../raft/progress.js'
-import type { ConfChange, MemberId, Role } from '../raft/types.js'
-import type { Identity, SnapshotView } from '../storage/types.js'
+import type { ConfChange, MemberId, RaftRole } from '../raft/types.js'
+import type { MemberIdentity, SnapshotView } from '../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, StoreReader } from '../store/types.js'
 import type { Delays } from './leases/delays.js'
 import type { Topic } from './member/topics.js'
@@ -43,8 +43,8 @@ export interface Trouble {
 }
 
 export interface MemberStatus {
-  readonly identity: Identity
-  readonly role: Role
+  readonly identity: MemberIdentity
+  readonly role: RaftRole
   readonly term: number
   /** 0 if no leader is known. */
   readonly leader: MemberId

@@ -4,7 +4,7 @@ import { Progress } from './progress.js'
 import type { ConfChange, ConfChangeSingle, ConfState, MemberId } from './types.js'
 
 /** The configuration, and the leader's progress for each member (in ascending order of id). */
-export interface Membership {
+export interface TrackedConfig {
   readonly config: ConfState
   readonly progress: ReadonlyMap<MemberId, Progress>
 }
@@ -25,7 +25,7 @@ const refuse = (reason: string): KeeperError => new KeeperError('E_INVALID_ARGUM
  * Returns the membership after a change. An empty change leaves the joint configuration. A change with several parts,
  * or with a joint transition, enters one. Any other is simple. `current` is not modified. Throws E_INVALID_ARGUMENT.
  */
-export function changeMembership(current: Membership, joining: JoiningOptions, change: ConfChange): Membership {
+export function changeMembership(current: TrackedConfig, joining: JoiningOptions, change: ConfChange): TrackedConfig {
   if (leavesJoint(change)) return leaveJoint(current)
   const joint = change.transition !== 'auto' || change.changes.length > 1
   if (!joint) return changeSimply(current, joining, change.changes)
@@ -37,11 +37,11 @@ export const leavesJoint = (change: ConfChange): boolean => change.transition ==
 
 /** Raft thesis §4.3: from C_old into C_old,new, where both majorities decide. */
 export function enterJoint(
-  current: Membership,
+  current: TrackedConfig,
   joining: JoiningOptions,
   autoLeave: boolean,
   changes: readonly ConfChangeSingle[],
-): Membership {
+): TrackedConfig {
   if (isJoint(current.config)) throw refuse('the configuration is joint already')
   if (current.config.voters.length === 0) throw refuse('a configuration without voters cannot become joint')
   const draft = new Draft(current, joining)
@@ -52,7 +52,7 @@ export function enterJoint(
 }
 
 /** Raft thesis §4.3: from C_old,new into C_new; staged learners become learners. */
-export function leaveJoint(current: Membership): Membership {
+export function leaveJoint(current: TrackedConfig): TrackedConfig {
   if (!isJoint(current.config)) throw refuse('the configuration is not joint')
   const draft = new Draft(current, noJoiningMember)
   draft.leave()
@@ -61,10 +61,10 @@ export function leaveJoint(current: Membership): Membership {
 
 /** Raft thesis §4.1: at most one voter changes, so that any two majorities overlap. */
 export function changeSimply(
-  current: Membership,
+  current: TrackedConfig,
   joining: JoiningOptions,
   changes: readonly ConfChangeSingle[],
-): Membership {
+): TrackedConfig {
   if (isJoint(current.config)) throw refuse('a simple change has to wait until the joint configuration is left')
   const draft = new Draft(current, joining)
   draft.apply(changes)
@@ -74,7 +74,7 @@ export function changeSimply(
 }
 
 /** Builds the membership from a stored configuration. Throws E_INVALID_ARGUMENT if it is inconsistent. */
-export function restoreMembership(config: ConfState, joining: JoiningOptions): Membership {
+export function restoreMembership(config: ConfState, joining: JoiningOptions): TrackedConfig {
   const progress = new Map<MemberId, Progress>()
   for (const id of [...config.voters, ...config.votersOutgoing]) progress.set(id, newProgress(joining, false))
   for (const id of config.learners) {
@@ -111,7 +111,7 @@ class Draft {
   readonly progress = new Map<MemberId, Progress>()
   readonly #joining: JoiningOptions
 
-  constructor({ config, progress }: Membership, joining: JoiningOptions) {
+  constructor({ config, progress }: TrackedConfig, joining: JoiningOptions) {
     this.incoming = new Set(config.voters)
     this.outgoing = new Set(config.votersOutgoing)
     this.learners = new Set(config.learners)
@@ -140,7 +140,7 @@ class Draft {
     this.autoLeave = false
   }
 
-  finish(): Membership {
+  finish(): TrackedConfig {
     this.#check()
     const config: ConfState = {
       voters: sorted(this.incoming),

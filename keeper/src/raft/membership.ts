@@ -1,4 +1,4 @@
-import { changeMembership, type Membership, restoreMembership } from './conf-change.js'
+import { changeMembership, restoreMembership, type TrackedConfig } from './conf-change.js'
 import type { Raft } from './raft.js'
 import { broadcastAppend, maybeCommit, maybeSendAppend } from './replication.js'
 import { type ConfChange, type ConfState, NONE, type Snapshot } from './types.js'
@@ -18,7 +18,7 @@ export function restoreSnapshot(raft: Raft, snapshot: Snapshot): void {
   switchTo(raft, membership)
 }
 
-function switchTo(raft: Raft, membership: Membership): void {
+function switchTo(raft: Raft, membership: TrackedConfig): void {
   raft.tracker.install(membership)
   const own = raft.tracker.progress.get(raft.id)
   raft.isLearner = own?.isLearner ?? false

@@ -12,8 +12,8 @@ import {
   type MessageType,
   NONE,
   type RaftConfig,
+  type RaftRole,
   type ReadState,
-  type Role,
 } from './types.js'
 
 /**
@@ -30,7 +30,7 @@ export class Raft {
   term: number
   /** Whom this member voted for in `term`; changes only from NONE within one term. */
   vote: MemberId
-  role: Role = 'follower'
+  role: RaftRole = 'follower'
   /** The leader of `term`, or NONE if unknown. It is this member's id exactly when `role` is leader. */
   leader: MemberId = NONE
   /** This member is a learner in its own, perhaps outdated, view. */

@@ -25,8 +25,8 @@ import {
   type MessageType,
   NONE,
   type RaftConfig,
+  type RaftRole,
   type Ready,
-  type Role,
   type SoftState,
   type StepOutcome,
 } from './types.js'
@@ -82,7 +82,7 @@ export class RawNode {
     return step(this.#raft, message)
   }
 
-  get role(): Role {
+  get role(): RaftRole {
     return this.#raft.role
   }
 

@@ -18,7 +18,7 @@ import {
   type Message,
   type MessageType,
   NONE,
-  type Role,
+  type RaftRole,
   type Snapshot,
   type StepOutcome,
 } from './types.js'
@@ -127,7 +127,7 @@ const candidate: Partial<Record<MessageType, Handler>> = {
 }
 
 /** The handlers by role. A role ignores a message that it does not list. `step` has already checked the term. */
-const handlers: Record<Role, Partial<Record<MessageType, Handler>>> = {
+const handlers: Record<RaftRole, Partial<Record<MessageType, Handler>>> = {
   follower: {
     MsgApp: follower.handleAppend,
     MsgHeartbeat: follower.handleHeartbeat,
@@ -154,7 +154,7 @@ const handlers: Record<Role, Partial<Record<MessageType, Handler>>> = {
 const dropped: RequestHandler = () => 'dropped'
 
 /** Proposals and reads: the only messages whose sender needs an immediate outcome. */
-const requestHandlers: Record<Role, Partial<Record<MessageType, RequestHandler>>> = {
+const requestHandlers: Record<RaftRole, Partial<Record<MessageType, RequestHandler>>> = {
   follower: { MsgProp: follower.forwardProposal, MsgReadIndex: forwardReadIndex },
   preCandidate: { MsgProp: dropped, MsgReadIndex: dropped },
   candidate: { MsgProp: dropped, MsgReadIndex: dropped },

@@ -1,4 +1,4 @@
-import type { Membership } from './conf-change.js'
+import type { TrackedConfig } from './conf-change.js'
 import type { Progress } from './progress.js'
 import { jointCommitted, jointVote, type VoteResult } from './quorum.js'
 import type { ConfState, MemberId } from './types.js'
@@ -12,13 +12,13 @@ export class Tracker {
   voters: readonly MemberId[]
   #votes = new Map<MemberId, boolean>()
 
-  constructor(membership: Membership) {
+  constructor(membership: TrackedConfig) {
     this.config = membership.config
     this.progress = membership.progress
     this.voters = union(membership.config)
   }
 
-  install({ config, progress }: Membership): void {
+  install({ config, progress }: TrackedConfig): void {
     this.config = config
     this.progress = progress
     this.voters = union(config)

@@ -91,11 +91,11 @@ export interface Message {
   readonly responses: readonly Message[]
 }
 
-export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader'
+export type RaftRole = 'follower' | 'preCandidate' | 'candidate' | 'leader'
 
 export interface SoftState {
   readonly leader: MemberId
-  readonly role: Role
+  readonly role: RaftRole
 }
 
 /** Answer to a read-index request: reads at an applied index ≥ `index` are linearizable for `context`'s request. */

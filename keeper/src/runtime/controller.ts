@@ -2,7 +2,7 @@
  * Background work of features. An author writes `reconcile`; this file owns leadership, batching, backoff and shutdown.
  */
 
-import { Changes } from '../base/change-flag.js'
+import { ChangeFlag } from '../base/change-flag.js'
 import { delay, untilNext } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
@@ -163,7 +163,7 @@ export class Controllers {
   async #loop(controller: Controller, term: number | undefined, signal: AbortSignal): Promise<void> {
     const { member, clock } = this.#options
     const { name, batchMs } = controller
-    const changes = new Changes(signal)
+    const changes = new ChangeFlag(signal)
     const scope: Scope = {
       signal,
       term,
@@ -210,7 +210,7 @@ export class Controllers {
   }
 
   /** Waits `batchMs`, then clears the change flag, because the next round covers those changes too. */
-  async #gather(changes: Changes, batchMs: number, signal: AbortSignal): Promise<void> {
+  async #gather(changes: ChangeFlag, batchMs: number, signal: AbortSignal): Promise<void> {
     await delay(this.#options.clock, batchMs, signal)
     changes.note()
     await changes.wait()

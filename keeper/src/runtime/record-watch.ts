@@ -1,6 +1,6 @@
 /** Changes of records, as this member applies them. */
 
-import { Changes } from '../base/change-flag.js'
+import { ChangeFlag } from '../base/change-flag.js'
 import type { RecordKind } from '../model/records.js'
 import { DEFAULT_NAMESPACE, recordPath } from '../model/records.js'
 import type { Member } from '../node/types.js'
@@ -69,7 +69,7 @@ export function watchRecords(
 }
 
 /** The changes that a request waits for. */
-export interface Awaited {
+export interface AwaitedChanges {
   readonly kinds: readonly RecordKind[]
   readonly concerns: (change: RecordChange) => boolean
   readonly signal: AbortSignal
@@ -81,10 +81,10 @@ export interface Awaited {
  */
 export async function* onEachChange(
   { member, clock }: Actor,
-  { kinds, concerns, signal }: Awaited,
+  { kinds, concerns, signal }: AwaitedChanges,
 ): AsyncGenerator<(againInMs: number) => void, never> {
   signal.throwIfAborted()
-  const changes = new Changes(signal)
+  const changes = new ChangeFlag(signal)
   const unwatch = watchRecords(member, DEFAULT_NAMESPACE, kinds, (change) => {
     if (concerns(change) || change.kind === '') changes.note()
   })

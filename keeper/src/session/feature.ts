@@ -4,7 +4,7 @@ import type { CallHandlers } from './stream/calls.js'
 import type { Session } from './stream/session.js'
 import type { Masking } from './wire/free-text.js'
 
-export type FrameKind = Exclude<ClientFrame__Output['kind'], undefined>
+export type ClientFrameKind = Exclude<ClientFrame__Output['kind'], undefined>
 
 /** Handles one frame of an open session. An error that it throws ends the stream. */
 export type FrameHandler = (session: Session, frame: ClientFrame__Output) => void
@@ -12,9 +12,9 @@ export type FrameHandler = (session: Session, frame: ClientFrame__Output) => voi
 /** What a feature does on the session streams of this member. The hub waits for none of these calls. */
 export interface SessionFeature {
   /** The frames that it takes of a companion session. Without any, it never learns of one. */
-  readonly ofCompanions?: readonly FrameKind[]
+  readonly ofCompanions?: readonly ClientFrameKind[]
   /** Each kind of frame belongs to one feature. */
-  readonly frames?: Partial<Record<FrameKind, FrameHandler>>
+  readonly frames?: Partial<Record<ClientFrameKind, FrameHandler>>
   /** The calls that this feature answers, by method. Each method belongs to one feature. */
   readonly calls?: CallHandlers
   /**

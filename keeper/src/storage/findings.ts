@@ -7,7 +7,7 @@ import type { HardState } from '../raft/types.js'
 import { emptyMark, type Mark, newestMark, type Redo, redoneEntries } from './marks.js'
 import { type Damage, type FoundState, type Keep, readState } from './recover.js'
 import { type FoundLog, readLog } from './recover-log.js'
-import type { Side } from './side-file.js'
+import type { SideContent } from './side-file.js'
 import { emptyManifest } from './state-records.js'
 import type { RawDb, RawDisk, RawLog, Recovered } from './types.js'
 
@@ -18,7 +18,7 @@ export interface Stores {
 }
 
 /** The result of examining a data folder. */
-export interface Findings {
+export interface FolderFindings {
   readonly mark: Mark
   /** The slot of the mark file that holds `mark`. */
   readonly slot: 0 | 1
@@ -32,7 +32,7 @@ export interface Findings {
 }
 
 /** Reads and verifies the state, the log and the marks. Rejects with E_DATA_VERSION or E_DISK. */
-export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise<Findings> {
+export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise<FolderFindings> {
   const found = await newestMark(raw)
   const { mark, slot } = found ?? { mark: emptyMark, slot: 1 as const }
   const read = await readState(stores.state, keep)
@@ -79,11 +79,11 @@ function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; d
 }
 
 /** True if the log continues the state. False if the state is damaged, or the log follows a snapshot that was lost. */
-export const isLogUsable = ({ state, log, mark }: Findings): boolean =>
+export const isLogUsable = ({ state, log, mark }: FolderFindings): boolean =>
   !state.damage && Math.max(log.head?.epoch ?? 0, mark.head.epoch) <= state.manifest.logEpoch
 
 /** Converts the findings for `node/`. The entries include the append that is replayed from the mark. */
-export function recoveredOf(findings: Findings, { identity, home, condition, reason }: Side): Recovered {
+export function recoveredOf(findings: FolderFindings, { identity, home, condition, reason }: SideContent): Recovered {
   const { index, term, confState } = findings.state.manifest
   const kept = isLogUsable(findings) ? findings.log.entries : []
   const redone = findings.redo ? redoneEntries(findings.redo) : []

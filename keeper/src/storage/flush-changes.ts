@@ -8,7 +8,7 @@ import { addToSum, type Manifest, stateKey, takeFromSum } from './state-records.
 import type { RawBatchOperation, RawDb } from './types.js'
 
 /** Yields slices of operations, each valid until the next is requested. Returns the new manifest. */
-export type Changes = AsyncGenerator<readonly RawBatchOperation[], Manifest>
+export type FlushSlices = AsyncGenerator<readonly RawBatchOperation[], Manifest>
 
 /** Small enough that one slice does not delay other work. */
 const SLICE_RECORDS = 48
@@ -68,7 +68,7 @@ export class FlushChanges {
    * Yields the flush's operations in slices, and returns `next` with updated totals. Overwritten records are subtracted
    * from the totals, using cached or re-read checksums. The last operation on a key wins.
    */
-  async *operations({ puts, deletes }: StateFlush, next: Manifest): Changes {
+  async *operations({ puts, deletes }: StateFlush, next: Manifest): FlushSlices {
     this.#count = next.count
     this.#sum = next.sum
     for (const slice of slices(puts, deletes)) {

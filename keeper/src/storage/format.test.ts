@@ -14,7 +14,7 @@ import {
   writeRecord,
   writeSegmentHeader,
 } from './segment-records.js'
-import { decodeSide, encodeSide, type Side } from './side-file.js'
+import { decodeSide, encodeSide, type SideContent } from './side-file.js'
 import { emptyManifest, sealManifest, unsealManifest } from './state-records.js'
 import { MARK_SLOT_BYTES } from './types.js'
 
@@ -141,7 +141,7 @@ test('whatever is said to fit a mark does', () => {
   expect(largest).toBeLessThanOrEqual(MARK_SLOT_BYTES)
 })
 
-const side: Side = {
+const side: SideContent = {
   identity: { clusterId: 'c1', memberId: 1, memberName: 'n1', storeEpoch: 2 },
   home: { folder: 'f1', founders: [{ id: 1, name: 'n1', peer: '127.0.0.1:7401', folder: 'f1' }] },
   condition: 'recovering',

@@ -4,18 +4,18 @@ import { emptyMark, MarkWriter } from './marks.js'
 import { OpenDisk } from './open-disk.js'
 import type { Keep } from './recover.js'
 import { SEGMENT_HEADER_BYTES } from './segment-records.js'
-import { decodeSide, encodeSide, type Side } from './side-file.js'
-import type { Condition, Home, Identity, MemberDisk, RawDb, RawDisk, RawLog, RawSegment } from './types.js'
+import { decodeSide, encodeSide, type SideContent } from './side-file.js'
+import type { FolderCondition, Home, MemberDisk, MemberIdentity, RawDb, RawDisk, RawLog, RawSegment } from './types.js'
 
 export interface OpenOptions {
   /** The expected owner. Absent fields are not checked. A new folder needs a cluster id. */
-  readonly identity: Pick<Identity, 'memberId' | 'memberName'> & Partial<Identity>
+  readonly identity: Pick<MemberIdentity, 'memberId' | 'memberName'> & Partial<MemberIdentity>
   /** Whether to initialize a folder that has no data yet. Default: true. */
   readonly create?: boolean
   /** The folder id and the cluster's founders, for a new folder. Default: a cluster of one, and no folder id. */
   readonly home?: Home
   /** The condition of a new folder. Pass `recovering` if the member has lost its disk. Default: `clean`. */
-  readonly condition?: Condition
+  readonly condition?: FolderCondition
   /** Keeps staged snapshots that are not installed, for a caller that will continue with them. Default: drop them. */
   readonly keepStaged?: boolean
   /** Selects by key the state records that `kept` returns. Default: none. */
@@ -60,7 +60,7 @@ export async function claimFolder(
   raw: RawDisk,
   memberName: string,
   newFolder: () => string,
-): Promise<{ folder: string; identity?: Identity }> {
+): Promise<{ folder: string; identity?: MemberIdentity }> {
   await raw.open()
   try {
     const bytes = await raw.readSide()
@@ -82,7 +82,7 @@ export async function claimFolder(
 const sideFileMissing = () =>
   new KeeperError('E_CORRUPT', 'side file member.json is missing beside a log: the owner of this data is unknown')
 
-async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions): Promise<Side> {
+async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions): Promise<SideContent> {
   const { identity, create = true, home = { folder: '', founders: [] }, condition = 'clean' } = options
   if (!(await isNew(raw))) throw sideFileMissing()
   if (!create) throw new KeeperError('E_NOT_FOUND', 'no member has ever used this data folder')
@@ -91,7 +91,7 @@ async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions)
   await new MarkWriter(raw, emptyMark, 1).update({})
   await log.make(1, log.segmentBytes.min)
   const reason = condition === 'recovering' ? { reason: 'lost-disk' } : {}
-  const side: Side = { identity: { clusterId, memberId, memberName, storeEpoch }, home, condition, ...reason }
+  const side: SideContent = { identity: { clusterId, memberId, memberName, storeEpoch }, home, condition, ...reason }
   // Write member.json last, because its presence means that the folder is complete.
   await raw.writeSide(encodeSide(side))
   return side
@@ -112,7 +112,7 @@ async function isEmpty(db: RawDb): Promise<boolean> {
   return true
 }
 
-function checkIdentity(found: Identity, wanted: OpenOptions['identity']): void {
+function checkIdentity(found: MemberIdentity, wanted: OpenOptions['identity']): void {
   // Check the name before the id, which derives from it and makes a less helpful message.
   for (const field of ['clusterId', 'memberName', 'memberId', 'storeEpoch'] as const) {
     const expected = wanted[field]
@@ -126,12 +126,12 @@ const keepNone: Keep = () => false
 async function recover(
   raw: RawDisk,
   stores: Stores,
-  before: Side,
+  before: SideContent,
   { keepStaged = false, keep = keepNone }: OpenOptions,
 ): Promise<MemberDisk> {
   const findings = await examine(raw, stores, keep)
   const { damage } = findings
-  const side: Side = damage ? { ...before, condition: 'recovering', reason: damage.reason } : before
+  const side: SideContent = damage ? { ...before, condition: 'recovering', reason: damage.reason } : before
   // A folder that was `recovering` before this start already has that condition on disk.
   if (damage && before.condition === 'clean') await raw.writeSide(encodeSide(side))
   const disk = new OpenDisk(raw, stores, findings, side)

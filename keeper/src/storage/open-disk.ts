@@ -1,11 +1,19 @@
 import type { StateFlush, StateReader } from '../store/types.js'
-import { type Findings, isLogUsable, recoveredOf, type Stores } from './findings.js'
+import { type FolderFindings, isLogUsable, recoveredOf, type Stores } from './findings.js'
 import { LogSegments } from './log-segments.js'
 import { LogWriter } from './log-writer.js'
 import { MarkWriter, redoneEntries } from './marks.js'
-import { encodeSide, type Side } from './side-file.js'
+import { encodeSide, type SideContent } from './side-file.js'
 import { StateWriter } from './state-writer.js'
-import type { Condition, DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, StagedSnapshot } from './types.js'
+import type {
+  DiskSpace,
+  FolderCondition,
+  MemberDisk,
+  RawDisk,
+  Recovered,
+  SnapshotView,
+  StagedSnapshot,
+} from './types.js'
 import { WriteGate } from './write-gate.js'
 
 type KeyAndValue = { key: Uint8Array; value: Uint8Array }
@@ -30,7 +38,7 @@ export class OpenDisk implements MemberDisk {
   readonly #marks: MarkWriter
   readonly #log: LogWriter
   readonly #state: StateWriter
-  #side: Side
+  #side: SideContent
   /** The repair that must run before the first write to a damaged folder. */
   #repair: (() => Promise<void>) | undefined
   readonly #stateDamaged: boolean
@@ -41,7 +49,7 @@ export class OpenDisk implements MemberDisk {
   /** Set while the log is being replaced. Appends wait for it. */
   #blocked: Promise<unknown> | undefined
 
-  constructor(raw: RawDisk, stores: Stores, findings: Findings, side: Side) {
+  constructor(raw: RawDisk, stores: Stores, findings: FolderFindings, side: SideContent) {
     const { mark, state, log } = findings
     const { manifest } = state
     const usable = isLogUsable(findings)
@@ -74,7 +82,7 @@ export class OpenDisk implements MemberDisk {
    * Completes work that a crash interrupted. Each append goes to both the log and the mark file (see marks.ts), and may
    * have reached only one of them. Deletions may also be pending.
    */
-  async finishInterrupted({ redo, state, mark, log }: Findings, keepStaged: boolean): Promise<void> {
+  async finishInterrupted({ redo, state, mark, log }: FolderFindings, keepStaged: boolean): Promise<void> {
     // The mark names a flush that the state has lost, so it is reset to the flush that the state has.
     if (state.manifest.number < mark.flush.number) await this.#state.mark()
     const { head } = log
@@ -131,7 +139,7 @@ export class OpenDisk implements MemberDisk {
     return this.#state.snapshot()
   }
 
-  setCondition(condition: Condition, reason?: string): Promise<void> {
+  setCondition(condition: FolderCondition, reason?: string): Promise<void> {
     return this.#onState(async () => {
       const { reason: _before, ...side } = this.#side
       this.#side = { ...side, condition, ...(reason !== undefined && { reason }) }
@@ -180,7 +188,7 @@ export class OpenDisk implements MemberDisk {
     return work
   }
 
-  async #repairFolder({ state, log }: Findings, usable: boolean): Promise<void> {
+  async #repairFolder({ state, log }: FolderFindings, usable: boolean): Promise<void> {
     if (!usable) return await this.#state.resetAfterDamage(state.manifest, state.damage !== undefined)
     // A crash before the mark is written leaves the marks one append behind, which recovery accepts.
     const head = await this.#log.rewrite(log.entries)

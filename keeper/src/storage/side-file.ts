@@ -1,7 +1,7 @@
 import { crc32 } from '../base/checksum.js'
 import { decodeText, encodeText } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
-import type { Condition, Founder, Home, Identity } from './types.js'
+import type { FolderCondition, Home, MemberIdentity, StoredFounder } from './types.js'
 
 export const DATA_FORMAT = 2
 
@@ -9,10 +9,10 @@ export const DATA_FORMAT = 2
  * The content of the side file `member.json`: the folder's owner and condition. It is rarely written, so it is
  * JSON.
  */
-export interface Side {
-  readonly identity: Identity
+export interface SideContent {
+  readonly identity: MemberIdentity
   readonly home: Home
-  readonly condition: Condition
+  readonly condition: FolderCondition
   readonly reason?: string
 }
 
@@ -22,13 +22,13 @@ export interface Forming {
 }
 
 /** One line of JSON and a line with its CRC-32 in hex. */
-export function encodeSide(side: Side | Forming): Uint8Array {
+export function encodeSide(side: SideContent | Forming): Uint8Array {
   const line = JSON.stringify({ format: DATA_FORMAT, ...side })
   return encodeText(`${line}\n${sumOf(line)}\n`)
 }
 
 /** Throws E_DATA_VERSION for another format, E_CORRUPT for anything else that encodeSide did not write. */
-export function decodeSide(bytes: Uint8Array): Side | Forming {
+export function decodeSide(bytes: Uint8Array): SideContent | Forming {
   const [line = '', sum] = decodeText(bytes).split('\n')
   if (sumOf(line) !== sum) throw garbage('its checksum does not match')
   const { format, identity, condition, reason, forming, home } = parse(line)
@@ -69,15 +69,15 @@ function isHome(value: unknown): value is Home {
   return typeof folder === 'string' && Array.isArray(founders) && founders.every(isFounder)
 }
 
-function isFounder(value: unknown): value is Founder {
+function isFounder(value: unknown): value is StoredFounder {
   if (typeof value !== 'object' || value === null) return false
-  const { id, name, peer, folder } = value as Partial<Record<keyof Founder, unknown>>
+  const { id, name, peer, folder } = value as Partial<Record<keyof StoredFounder, unknown>>
   return Number.isSafeInteger(id) && [name, peer, folder].every((one) => typeof one === 'string')
 }
 
-function isIdentity(value: unknown): value is Identity {
+function isIdentity(value: unknown): value is MemberIdentity {
   if (typeof value !== 'object' || value === null) return false
-  const { clusterId, memberId, memberName, storeEpoch } = value as Partial<Record<keyof Identity, unknown>>
+  const { clusterId, memberId, memberName, storeEpoch } = value as Partial<Record<keyof MemberIdentity, unknown>>
   return (
     typeof clusterId === 'string' &&
     typeof memberName === 'string' &&

@@ -2,7 +2,7 @@ import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { ConfState } from '../raft/types.js'
 import type { StateFlush, StateReader } from '../store/types.js'
-import { type Changes, FlushChanges } from './flush-changes.js'
+import { FlushChanges, type FlushSlices } from './flush-changes.js'
 import type { LogWriter } from './log-writer.js'
 import type { MarkWriter } from './marks.js'
 import { asBuffer, seal, unseal } from './record.js'
@@ -36,7 +36,7 @@ interface Staged extends StagedSnapshot {
 }
 
 // biome-ignore lint/correctness/useYield: a batch of a manifest alone
-async function* unchanged(manifest: Manifest): Changes {
+async function* unchanged(manifest: Manifest): FlushSlices {
   return manifest
 }
 
@@ -179,7 +179,7 @@ export class StateWriter {
   }
 
   /** Writes the changes and the resulting manifest in one batch. */
-  async #write(changes: Changes): Promise<void> {
+  async #write(changes: FlushSlices): Promise<void> {
     const number = this.#numberMax + 1
     const draft: ManifestDraft = { number, link: this.#manifestSum }
     await this.#db.batch(withManifest(changes, draft), { sync: true })
@@ -223,7 +223,7 @@ interface ManifestDraft {
 }
 
 /** The changes of a flush and, last, its manifest. */
-async function* withManifest(changes: Changes, draft: ManifestDraft): AsyncGenerator<readonly RawBatchOperation[]> {
+async function* withManifest(changes: FlushSlices, draft: ManifestDraft): AsyncGenerator<readonly RawBatchOperation[]> {
   const { number, link } = draft
   const manifest = { ...(yield* changes), number, link }
   const { key, record, sum } = sealManifest(manifest)

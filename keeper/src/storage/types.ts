@@ -108,7 +108,7 @@ export interface RawDisk {
   close(): Promise<void>
 }
 
-export interface Identity {
+export interface MemberIdentity {
   readonly clusterId: string
   readonly memberId: number
   readonly memberName: string
@@ -116,7 +116,7 @@ export interface Identity {
 }
 
 /** A member that was there when the cluster began. */
-export interface Founder {
+export interface StoredFounder {
   readonly id: number
   readonly name: string
   /** Its peer address at that time, `host:port`. */
@@ -130,12 +130,12 @@ export interface Home {
   /** A random id, created with the folder. A member that returns with another id has lost its disk. */
   readonly folder: string
   /** Empty for a cluster that began with one member. */
-  readonly founders: readonly Founder[]
+  readonly founders: readonly StoredFounder[]
 }
 
 /** What a data folder held when it was opened. */
 export interface Recovered {
-  readonly identity: Identity
+  readonly identity: MemberIdentity
   readonly home: Home
   readonly hardState: HardState
   /** Entries after the flush's applied index, contiguous and verified. */
@@ -147,7 +147,7 @@ export interface Recovered {
    * mark file records a synced append that the log lacks), `hole` (data is missing), `bad-sum` (a checksum mismatch) or
    * `lost-disk`.
    */
-  readonly condition: Condition
+  readonly condition: FolderCondition
   readonly reason?: string
   /** True if this open found damage. A member can be `recovering` from earlier damage even when this is false. */
   readonly damaged: boolean
@@ -155,7 +155,7 @@ export interface Recovered {
   readonly notes: readonly string[]
 }
 
-export type Condition = 'clean' | 'recovering'
+export type FolderCondition = 'clean' | 'recovering'
 
 /** A consistent view of one flush: its log position and all its records. */
 export interface SnapshotView {
@@ -227,7 +227,7 @@ export interface MemberDisk {
     readonly staged: StagedSnapshot
   }): Promise<void>
   /** Durably enters or leaves the recovering condition. */
-  setCondition(condition: Condition, reason?: string): Promise<void>
+  setCondition(condition: FolderCondition, reason?: string): Promise<void>
   /** The result of the last check of free space. */
   space(): DiskSpace
   /** Makes writes that wait for disk space reject with E_NO_SPACE. */

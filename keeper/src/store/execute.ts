@@ -6,10 +6,10 @@ import { deleteStep, SteppedBudget } from './commands/stepped-deletes.js'
 import { executeTxn, type TxnOutcome } from './commands/txn.js'
 import { TxnBudget } from './commands/txn-budget.js'
 import { mutates } from './commands/txn-check.js'
-import type { Change } from './keys/keyspace.js'
+import type { RevisionEvents } from './keys/keyspace.js'
 import type { State } from './state.js'
 import { editTree, endTreeSession, executeTree } from './tree/actions.js'
-import type { TreeResult } from './tree/types.js'
+import type { TreeCommandResult } from './tree/types.js'
 import type { CommandBody, Keyspace } from './types.js'
 
 /** Values from the entry that contains the command. */
@@ -24,19 +24,19 @@ export interface EntryContext {
 }
 
 /** `refused` is set for a command that failed but keeps its changes. */
-export type Outcome = TxnOutcome & { readonly refused?: KeeperError; readonly tree?: TreeResult }
+export type CommandOutcome = TxnOutcome & { readonly refused?: KeeperError; readonly tree?: TreeCommandResult }
 
 type Kind = Exclude<CommandBody['kind'], 'blobExecute'>
 type Executors = {
   readonly [K in Kind]: (
     body: Extract<CommandBody, { kind: K }>,
     state: State,
-    change: Change,
+    change: RevisionEvents,
     entry: EntryContext,
-  ) => Outcome
+  ) => CommandOutcome
 }
 
-const done: Outcome = { succeeded: true, results: [] }
+const done: CommandOutcome = { succeeded: true, results: [] }
 
 /** Returns the limits of a user's transaction at a cluster version. Old and new members must get the same result. */
 function budgetFor(version: number): TxnBudget | undefined {
@@ -97,15 +97,15 @@ const executors: Executors = {
 export function execute(
   body: Exclude<CommandBody, { kind: 'blobExecute' }>,
   state: State,
-  change: Change,
+  change: RevisionEvents,
   entry: EntryContext,
-): Outcome {
+): CommandOutcome {
   const executor = executors[body.kind] as Executors[Kind] as (
     b: typeof body,
     s: State,
-    c: Change,
+    c: RevisionEvents,
     e: EntryContext,
-  ) => Outcome
+  ) => CommandOutcome
   const outcome = executor(body, state, change, entry)
   // A revoked system lease may belong to a session in ZooKeeper's tree, which must end with it.
   if (keyspaceOf(body) === 'system') for (const id of change.revoked) endTreeSession(id, state.tree, change)

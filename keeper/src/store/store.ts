@@ -6,10 +6,10 @@ import { sinceVersion } from '../base/cluster-versions.js'
 import { asKeeperError, type ErrorCode, KeeperError } from '../base/errors.js'
 import { decodeBatch, decodeCommand } from './commands/command-codec.js'
 import { hasMore } from './commands/stepped-deletes.js'
-import { type EntryContext, execute, isMutating, keyspaceOf, type Outcome } from './execute.js'
+import { type CommandOutcome, type EntryContext, execute, isMutating, keyspaceOf } from './execute.js'
 import { eventsSince, rangeAt } from './history/history-read.js'
 import { keyRange } from './keys/key-range.js'
-import type { Change } from './keys/keyspace.js'
+import type { RevisionEvents } from './keys/keyspace.js'
 import { rollback } from './pages/journal.js'
 import { type Side, State } from './state.js'
 import type { TreeEvent, TreeReader } from './tree/types.js'
@@ -291,7 +291,7 @@ class MvccStore implements Store {
     return result
   }
 
-  #change(body: CommandBody, { wallMs, nextId }: EntryContext): Change {
+  #change(body: CommandBody, { wallMs, nextId }: EntryContext): RevisionEvents {
     const keyspace = keyspaceOf(body)
     const packed = keyspace === 'user' && this.#state.clusterVersion >= sinceVersion.historyParts ? [] : undefined
     return {
@@ -306,7 +306,7 @@ class MvccStore implements Store {
     }
   }
 
-  #commit(body: CommandBody, change: Change, outcome: Outcome, events: Event[]): CommandResult {
+  #commit(body: CommandBody, change: RevisionEvents, outcome: CommandOutcome, events: Event[]): CommandResult {
     const { keyspace, history, meter } = this.#state.side(keyspaceOf(body))
     if (change.events.length > 0) {
       keyspace.revision = change.revision

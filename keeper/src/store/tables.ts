@@ -4,7 +4,7 @@ import { KeeperError } from '../base/errors.js'
 import { decodeKv, numberBytes, readNumber } from './keys/kv-codec.js'
 import type { Journal } from './pages/journal.js'
 import { lazily } from './pages/lazily.js'
-import type { ValueSource } from './pages/overflow-values.js'
+import type { FlushedValues } from './pages/overflow-values.js'
 import { asBuffer, type Page, readPage } from './pages/page.js'
 import { PagedMap } from './pages/paged-map.js'
 import { StateHash } from './pages/state-hash.js'
@@ -52,7 +52,7 @@ export const createTables = (hash: StateHash, journal: Journal, reader?: StateRe
     }),
   ) as Tables
 
-function valueSourceOf(reader: StateReader, table: number): ValueSource {
+function valueSourceOf(reader: StateReader, table: number): FlushedValues {
   let generation: number | undefined
   return {
     begin: () => {

@@ -3,7 +3,7 @@
  * Revisions, versions and indexes are safe integers; lease and session ids are 64-bit and bigint.
  */
 
-import type { TreeAction, TreeEdit, TreeEvent, TreeReader, TreeResult } from './tree/types.js'
+import type { TreeAction, TreeCommandResult, TreeEdit, TreeEvent, TreeReader } from './tree/types.js'
 
 /**
  * `user` is etcd's model, for users; `system` holds Keeper's own records (see `model/`). Each has its own revisions
@@ -195,7 +195,7 @@ export type CommandResult =
       readonly results: readonly OperationResult[]
       /** Set if this is the stored result of an earlier execution of the request. A large one lacks its key-values. */
       readonly repeated?: true
-      readonly tree?: TreeResult
+      readonly tree?: TreeCommandResult
     }
   | {
       readonly ok: false

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
-import { Connection } from './connection.js'
-import { type Frame, frame } from './frames.js'
+import { PeerConnection } from './connection.js'
+import { frame, type PeerFrame } from './frames.js'
 import { refusalFrame } from './handshake.js'
 import { socketPair, soon } from './testing/wires.js'
 
@@ -14,7 +14,7 @@ import { socketPair, soon } from './testing/wires.js'
 class Account {
   readonly kinds: string[] = []
   readonly closed: string[] = []
-  onFrame(found: Frame): void {
+  onFrame(found: PeerFrame): void {
     this.kinds.push(`${found.kind} ${found.body}`)
   }
   onClosed(error: KeeperError): void {
@@ -38,7 +38,7 @@ describe('a connection between keepers', () => {
   let sockets: [Socket, Socket]
   let clock: ManualClock
   let account: Account
-  let connection: Connection
+  let connection: PeerConnection
   let far: Socket
 
   beforeEach(async () => {
@@ -47,7 +47,7 @@ describe('a connection between keepers', () => {
     far.on('error', () => {})
     clock = new ManualClock()
     account = new Account()
-    connection = new Connection(sockets[0], clock, account)
+    connection = new PeerConnection(sockets[0], clock, account)
   })
   afterEach(() => {
     for (const socket of sockets) socket.destroy()

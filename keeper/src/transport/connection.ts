@@ -3,12 +3,12 @@ import { type CancelTimer, type Clock, type MonotonicMs, untilNext } from '../ba
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { isTlsError } from '../base/tls.js'
-import { type Frame, FrameReader, frame } from './frames.js'
+import { FrameReader, frame, type PeerFrame } from './frames.js'
 import { readRefusal, refusalFrame } from './handshake.js'
 
 export interface ConnectionHandler {
   /** If it throws, the error is sent to the peer and the connection closes. */
-  onFrame(frame: Frame): void
+  onFrame(frame: PeerFrame): void
   /** Called once, with the reason as far as it is known. */
   onClosed(error: KeeperError): void
 }
@@ -19,7 +19,7 @@ const keepalive = frame('pulse', new Uint8Array())
  * A framed connection between two keepers. Both sides send keepalives (`pulse` frames). Without them a network
  * partition would go unnoticed, and TCP could back off for minutes after it heals.
  */
-export class Connection {
+export class PeerConnection {
   readonly #socket: Socket
   readonly #clock: Clock
   readonly #reader: FrameReader
@@ -31,7 +31,7 @@ export class Connection {
   #isClosed = false
   #corked = false
   /** Frames that arrived before their handler. */
-  #buffered: Frame[] | undefined
+  #buffered: PeerFrame[] | undefined
 
   constructor(socket: Socket, clock: Clock, handler: ConnectionHandler, frameBytesMax?: number) {
     this.#socket = socket
@@ -132,7 +132,7 @@ export class Connection {
     }
   }
 
-  #dispatch(found: Frame): void {
+  #dispatch(found: PeerFrame): void {
     if (found.kind === 'refusal') this.close(readRefusal(found.body))
     else if (found.kind === 'pulse') return
     else if (this.#buffered) this.#buffered.push(found)

@@ -6,8 +6,8 @@ import { encodeText } from '../base/codec.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Certificates } from '../base/tls.js'
-import { Connection } from './connection.js'
-import { type Frame, frame } from './frames.js'
+import { PeerConnection } from './connection.js'
+import { frame, type PeerFrame } from './frames.js'
 import {
   type Challenge,
   fields,
@@ -71,7 +71,7 @@ async function diagnoseTls({ address, tls }: DialOptions, error: KeeperError): P
 }
 
 /** Connects, answers the challenge with `first(challenge)`, and resolves with the next frame. */
-function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Promise<[Connection, Frame]> {
+function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Promise<[PeerConnection, PeerFrame]> {
   const { address, clock, signal, tls, timeoutMs = limits.peerDialTimeoutMs } = options
   return new Promise((resolve, reject) => {
     let challenged = false
@@ -80,7 +80,7 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
       signal?.removeEventListener('abort', onAbort)
     }
     const socket = openSocket(parseHostPort(address), tls && { cert: tls.cert, key: tls.key, ca: tls.trust ?? tls.ca })
-    const connection = new Connection(socket, clock, {
+    const connection = new PeerConnection(socket, clock, {
       onFrame: (found) => {
         if (challenged) {
           cleanUp()
@@ -116,7 +116,7 @@ export async function dial(
   options: DialOptions,
   hello: (challenge: Challenge) => Hello,
   refusalOf?: (welcome: Welcome) => KeeperError | undefined,
-): Promise<{ connection: Connection; welcome: Welcome }> {
+): Promise<{ connection: PeerConnection; welcome: Welcome }> {
   const [connection, found] = await open(options, (challenge) => helloFrame(hello(challenge)))
   try {
     if (found.kind !== 'welcome') throw new KeeperError('E_FRAME_ORDER', `${found.kind} instead of a welcome`)

@@ -3,7 +3,7 @@ import { crc32 } from '../base/checksum.js'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import { seededRandom } from '../base/testing/seeded-random.js'
-import { type Frame, FrameReader, frame, frameKinds } from './frames.js'
+import { FrameReader, frame, frameKinds, type PeerFrame } from './frames.js'
 
 const random = seededRandom(7)
 const some = Array.from({ length: 40 }, (_, at) => ({
@@ -11,13 +11,13 @@ const some = Array.from({ length: 40 }, (_, at) => ({
   body: Buffer.from(random.bytes(at === 20 ? 200_000 : random.below(300))),
 }))
 /** Compared as text: a test runner walks through bytes one by one. */
-const textOf = (frames: readonly Frame[]) => frames.map(({ kind, body }) => `${kind} ${body.toString('latin1')}`)
+const textOf = (frames: readonly PeerFrame[]) => frames.map(({ kind, body }) => `${kind} ${body.toString('latin1')}`)
 const stream = Buffer.concat(some.map(({ kind, body }) => frame(kind, body)))
 
 /** The frames of a stream that comes in pieces of these sizes, over and over. */
 function readIn(sizes: () => number) {
   const reader = new FrameReader()
-  const frames: Frame[] = []
+  const frames: PeerFrame[] = []
   for (let at = 0; at < stream.length;) {
     const to = at + sizes()
     frames.push(...reader.push(stream.subarray(at, to)))

@@ -22,21 +22,21 @@ export const frameKinds = [
   'question',
   'reply',
 ] as const
-export type FrameKind = (typeof frameKinds)[number]
+export type PeerFrameKind = (typeof frameKinds)[number]
 
 /** The header's size: 8 bytes for length and CRC, and 1 for the kind. */
 const HEADER = 9
 const numbers = new Map(frameKinds.map((kind, at) => [kind, at]))
 
 /** A whole frame around a body. */
-export function frame(kind: FrameKind, body: Uint8Array): Buffer {
+export function frame(kind: PeerFrameKind, body: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(HEADER + body.length)
   bytes.set(body, HEADER)
   return sealFrame(bytes, kind)
 }
 
 /** Fills in the header of a frame whose body is already at offset `frameHeaderBytes`. */
-export function sealFrame(bytes: Buffer, kind: FrameKind): Buffer {
+export function sealFrame(bytes: Buffer, kind: PeerFrameKind): Buffer {
   bytes[8] = numbers.get(kind) as number
   bytes.writeUInt32LE(bytes.length - 8, 0)
   bytes.writeUInt32LE(crc32(bytes.subarray(8)), 4)
@@ -45,8 +45,8 @@ export function sealFrame(bytes: Buffer, kind: FrameKind): Buffer {
 
 export const frameHeaderBytes = HEADER
 
-export interface Frame {
-  readonly kind: FrameKind
+export interface PeerFrame {
+  readonly kind: PeerFrameKind
   readonly body: Buffer
 }
 
@@ -64,13 +64,13 @@ export class FrameReader {
   }
 
   /** Yields the frames that are now complete. After E_FRAME_GARBAGE or E_TOO_LARGE the stream is unusable. */
-  *push(chunk: Buffer): Generator<Frame> {
+  *push(chunk: Buffer): Generator<PeerFrame> {
     this.#chunks.push(chunk)
     this.#bufferedBytes += chunk.length
     for (let next = this.#next(); next; next = this.#next()) yield next
   }
 
-  #next(): Frame | undefined {
+  #next(): PeerFrame | undefined {
     if (this.#frameBytes === 0) {
       if (this.#bufferedBytes < 4) return undefined
       this.#frameBytes = 8 + this.#join(4).readUInt32LE(0)
@@ -103,7 +103,7 @@ export class FrameReader {
   }
 }
 
-function unsealed(bytes: Buffer): Frame {
+function unsealed(bytes: Buffer): PeerFrame {
   if (crc32(bytes.subarray(8)) !== bytes.readUInt32LE(4))
     throw new KeeperError('E_FRAME_GARBAGE', 'the checksum of a frame does not match')
   const kind = frameKinds[bytes[8] as number]

@@ -2,8 +2,8 @@ import { ByteReader } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { MemberId, Message } from '../raft/types.js'
-import type { Connection } from './connection.js'
-import type { Frame } from './frames.js'
+import type { PeerConnection } from './connection.js'
+import type { PeerFrame } from './frames.js'
 import type { Hello } from './handshake.js'
 import { readPeerMessages } from './message-codec.js'
 import type { PeerMessage } from './types.js'
@@ -19,7 +19,7 @@ export interface InboundParts {
 /** The incoming message stream from one member. An invalid message discards its batch and closes the stream. */
 export class Inbound {
   readonly #parts: InboundParts
-  #connection: Connection | undefined
+  #connection: PeerConnection | undefined
 
   constructor(parts: InboundParts) {
     this.#parts = parts
@@ -44,7 +44,7 @@ export class Inbound {
     return this.#parts.hello.address
   }
 
-  attach(connection: Connection): void {
+  attach(connection: PeerConnection): void {
     this.#connection = connection
     connection.handOver({ onFrame: (found) => this.#onFrame(found), onClosed: () => this.#parts.closed() })
   }
@@ -53,7 +53,7 @@ export class Inbound {
     this.#connection?.refuse(reason)
   }
 
-  #onFrame({ kind, body }: Frame): void {
+  #onFrame({ kind, body }: PeerFrame): void {
     if (kind !== 'messages') throw new KeeperError('E_FRAME_ORDER', `${kind} among a member's messages`)
     const messages = readPeerMessages(new ByteReader(body))
     for (const message of messages) if (message.kind === 'raft') this.#checkRaft(message.message)

@@ -3,7 +3,7 @@ import { ByteWriter } from '../base/codec.js'
 import type { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Random } from '../base/random.js'
-import type { Connection } from './connection.js'
+import type { PeerConnection } from './connection.js'
 import { frameHeaderBytes, sealFrame } from './frames.js'
 import { writePeerMessage } from './message-codec.js'
 import type { PeerMessage } from './types.js'
@@ -12,7 +12,7 @@ export interface OutboundParts {
   readonly clock: Clock
   readonly random: Random
   /** Connects and handshakes. Returns undefined if the peer's address is not known. */
-  dial(signal: AbortSignal): Promise<Connection> | undefined
+  dial(signal: AbortSignal): Promise<PeerConnection> | undefined
   /** Called when an established connection broke. */
   lost(): void
   /** Called when a dial failed or messages were dropped. */
@@ -28,7 +28,7 @@ export interface OutboundParts {
 export class Outbound {
   readonly #parts: OutboundParts
   readonly #abort = new AbortController()
-  #connection: Connection | undefined
+  #connection: PeerConnection | undefined
   /** `pausing`: between a failure and the next attempt. */
   #state: 'idle' | 'dialling' | 'pausing' = 'idle'
   #waiting: Buffer[] = []
@@ -104,7 +104,7 @@ export class Outbound {
     this.connect()
   }
 
-  #opened(connection: Connection): void {
+  #opened(connection: PeerConnection): void {
     this.#state = 'idle'
     this.#openedAt = this.#parts.clock.monotonic()
     this.#connection = connection
@@ -118,7 +118,7 @@ export class Outbound {
     for (const bytes of waiting) connection.send(bytes)
   }
 
-  #broke(connection: Connection): void {
+  #broke(connection: PeerConnection): void {
     if (this.#connection !== connection) return
     this.#connection = undefined
     if (this.#abort.signal.aborted) return

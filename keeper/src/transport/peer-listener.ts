@@ -7,8 +7,8 @@ import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
 import { type Certificates, certificateRejection, serverTls } from '../base/tls.js'
-import { Connection } from './connection.js'
-import { type Frame, frame } from './frames.js'
+import { PeerConnection } from './connection.js'
+import { frame, type PeerFrame } from './frames.js'
 import { challengeFrame, fields, type Hello, peerProtocol, readHello } from './handshake.js'
 
 export interface PeerListenerOptions {
@@ -22,7 +22,7 @@ export interface PeerListenerOptions {
 }
 
 /** Takes over a peer's connection, or throws the error with which to refuse it. */
-export type Acceptor = (hello: Hello, connection: Connection) => void
+export type Acceptor = (hello: Hello, connection: PeerConnection) => void
 /** Handles a request from a process that is not a peer yet. An error that it throws is sent to that process. */
 export type QuestionHandler = (body: Record<string, unknown>) => object | Promise<object>
 
@@ -34,7 +34,7 @@ export class PeerListener {
   readonly #options: PeerListenerOptions
   readonly #server: Server
   /** Connections that have not sent a hello. */
-  readonly #awaitingHello = new Set<Connection>()
+  readonly #awaitingHello = new Set<PeerConnection>()
   readonly #questions = new Map<string, QuestionHandler>()
   /** The refusals that were logged since `at`. A refused peer dials several times a second. */
   #logged = { at: Number.NEGATIVE_INFINITY, refusals: new Set<string>() }
@@ -90,7 +90,7 @@ export class PeerListener {
       cancel()
       this.#awaitingHello.delete(connection)
     }
-    const onFrame = (found: Frame) => {
+    const onFrame = (found: PeerFrame) => {
       if (found.kind === 'question') {
         void this.#answer(connection, found.body, cleanUp)
         return
@@ -98,7 +98,7 @@ export class PeerListener {
       cleanUp()
       this.#hello(connection, found, nonce)
     }
-    const connection = new Connection(socket, clock, { onFrame, onClosed: cleanUp }, limits.peerHandshakeBytesMax)
+    const connection = new PeerConnection(socket, clock, { onFrame, onClosed: cleanUp }, limits.peerHandshakeBytesMax)
     const cancel = clock.setTimer(limits.peerHandshakeTimeoutMs, () =>
       connection.refuse(new KeeperError('E_TIMEOUT', 'no hello came')),
     )
@@ -118,7 +118,7 @@ export class PeerListener {
       oldest.refuse(new KeeperError('E_TOO_MANY', 'too many connections have not completed their handshake'))
   }
 
-  #hello(connection: Connection, { kind, body }: Frame, nonce: string): void {
+  #hello(connection: PeerConnection, { kind, body }: PeerFrame, nonce: string): void {
     if (kind !== 'hello') throw new KeeperError('E_FRAME_ORDER', `${kind} before a hello`)
     const hello = readHello(body)
     if (hello.nonce !== nonce) throw new KeeperError('E_UNAUTHENTICATED', 'the hello answers another challenge')
@@ -145,7 +145,7 @@ export class PeerListener {
   }
 
   /** Answers a `question` frame. The handshake timeout keeps running, and closes the connection afterwards. */
-  async #answer(connection: Connection, question: Uint8Array, cleanUp: () => void): Promise<void> {
+  async #answer(connection: PeerConnection, question: Uint8Array, cleanUp: () => void): Promise<void> {
     connection.handOver({ onFrame: () => {}, onClosed: cleanUp })
     try {
       const { topic, body } = fields(question)

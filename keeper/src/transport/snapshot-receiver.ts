@@ -2,8 +2,8 @@ import type { CancelTimer, Clock } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { MemberId, Message } from '../raft/types.js'
-import type { Connection } from './connection.js'
-import type { Frame } from './frames.js'
+import type { PeerConnection } from './connection.js'
+import type { PeerFrame } from './frames.js'
 import { addSum, readBegin, readChunk, readEnd, takenFrame } from './snapshot-codec.js'
 import type { PeerReceiver, StateRecord } from './types.js'
 
@@ -21,7 +21,7 @@ export interface SnapshotReceiverParts {
  */
 export class SnapshotReceiver {
   readonly #parts: SnapshotReceiverParts
-  #connection: Connection | undefined
+  #connection: PeerConnection | undefined
   /** Chunks that have arrived and wait for the disk writer. */
   #arrived: (readonly StateRecord[])[] = []
   /** The number of the next chunk to arrive. */
@@ -46,7 +46,7 @@ export class SnapshotReceiver {
   }
 
   /** Starts or resumes the transfer on this connection. */
-  attach(connection: Connection): void {
+  attach(connection: PeerConnection): void {
     this.#cancelWait()
     this.#connection?.close(new KeeperError('E_CONNECTION', 'the snapshot goes on over another connection'))
     this.#connection = connection
@@ -76,7 +76,7 @@ export class SnapshotReceiver {
     )
   }
 
-  #onFrame({ kind, body }: Frame): void {
+  #onFrame({ kind, body }: PeerFrame): void {
     if (kind === 'snapshotBegin') this.#begin(body)
     else if (kind === 'snapshotChunk') this.#chunk(body)
     else if (kind === 'snapshotEnd') this.#end(body)

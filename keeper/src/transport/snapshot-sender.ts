@@ -2,7 +2,7 @@ import { type Clock, delay, type MonotonicMs } from '../base/clock.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Message } from '../raft/types.js'
-import type { Connection } from './connection.js'
+import type { PeerConnection } from './connection.js'
 import { ChunkWriter, readTaken } from './snapshot-codec.js'
 import type { StateRecord } from './types.js'
 
@@ -10,7 +10,7 @@ export interface SnapshotSenderParts {
   readonly clock: Clock
   readonly signal: AbortSignal
   /** Opens a connection for this snapshot. `next` is the chunk that the receiver needs. */
-  dial(): Promise<{ connection: Connection; next: number }>
+  dial(): Promise<{ connection: PeerConnection; next: number }>
 }
 
 /**
@@ -25,7 +25,7 @@ export class SnapshotSender {
   #first = 0
   /** The end frame, once all chunks were sent. It is sent again after a reconnect. */
   #end: Buffer | undefined
-  #connection: Connection | undefined
+  #connection: PeerConnection | undefined
   #isComplete = false
   /** The time of the last acknowledgement, or of the start. */
   #ackedAt: MonotonicMs
@@ -114,7 +114,7 @@ export class SnapshotSender {
     }
   }
 
-  #resume(connection: Connection, next: number): void {
+  #resume(connection: PeerConnection, next: number): void {
     // The transfer can resume only within the window, because acknowledged chunks are not kept.
     if (next < this.#first || next > this.#first + this.#window.length)
       throw new KeeperError('E_UNAVAILABLE', 'the receiver has discarded the beginning of the snapshot')
@@ -141,7 +141,7 @@ export class SnapshotSender {
     this.#wake()
   }
 
-  #lost(connection: Connection, error: KeeperError): void {
+  #lost(connection: PeerConnection, error: KeeperError): void {
     if (this.#connection !== connection) return
     this.#connection = undefined
     if (!isTransient(error)) this.#refusal = error

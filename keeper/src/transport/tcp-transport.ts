@@ -5,7 +5,7 @@ import type { Random } from '../base/random.js'
 import type { Certificates } from '../base/tls.js'
 import { versionNumber as release } from '../base/version.js'
 import type { MemberId, Message } from '../raft/types.js'
-import type { Connection } from './connection.js'
+import type { PeerConnection } from './connection.js'
 import { connectTimeoutMs, dial, dialTimeoutMs } from './dial.js'
 import { Displacement, Incarnations } from './duplicate-members.js'
 import { type Challenge, type Hello, peerProtocol, welcomeFrame } from './handshake.js'
@@ -194,7 +194,7 @@ export class TcpTransport implements Transport {
   }
 
   /** Validates a hello and takes over the connection. Throws the error with which to refuse it. */
-  #accept(hello: Hello, connection: Connection): void {
+  #accept(hello: Hello, connection: PeerConnection): void {
     const { own, admit, features = 0 } = this.#options
     if (hello.clusterId !== own.clusterId)
       throw new KeeperError(
@@ -242,7 +242,7 @@ export class TcpTransport implements Transport {
   }
 
   /** Starts receiving a member's messages. The new stream replaces that member's previous one. */
-  #acceptMessages(hello: Hello, connection: Connection): void {
+  #acceptMessages(hello: Hello, connection: PeerConnection): void {
     const { from } = hello
     const before = this.#inbound.get(from)
     const { own, check } = this.#options
@@ -262,7 +262,7 @@ export class TcpTransport implements Transport {
     inbound.attach(connection)
   }
 
-  #acceptSnapshot({ from, transfer = '' }: Hello, connection: Connection, features: number): void {
+  #acceptSnapshot({ from, transfer = '' }: Hello, connection: PeerConnection, features: number): void {
     const receiver = this.#receiver
     if (!receiver) throw new KeeperError('E_UNAVAILABLE', 'this keeper is starting or stopping')
     const { own, clock, check } = this.#options

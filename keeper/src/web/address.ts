@@ -3,7 +3,7 @@
 import type { LiveViews, Summary } from '../features/console/types.js'
 import { redraw } from './settings.js'
 
-export type Query = Readonly<Record<string, string | number | undefined>>
+export type AddressQuery = Readonly<Record<string, string | number | undefined>>
 
 export interface Address {
   readonly view: string
@@ -26,12 +26,12 @@ function decoded(text: string): string {
 }
 
 /** Formats a query string such as `?a=1`, without empty values. */
-export function searchOf(query: Query): string {
+export function searchOf(query: AddressQuery): string {
   const pairs = Object.entries(query).flatMap(([key, value]) => (value ? [[key, String(value)]] : []))
   return pairs.length > 0 ? `?${new URLSearchParams(pairs)}` : ''
 }
 
-export const hrefOf = (view: string, name = '', query: Query = {}): string =>
+export const hrefOf = (view: string, name = '', query: AddressQuery = {}): string =>
   `#/${view}${name && `/${encodeURIComponent(name).replaceAll('%2F', '/')}`}${searchOf(query)}`
 
 /** The address of another site's page, without a view. */
@@ -41,13 +41,13 @@ export const siteHref = (name: string, view = '', of = ''): string =>
   `${sitePath(name)}${location.search}${hrefOf(view, of)}`
 
 /** Returns a link to the first page of the current view, with changed filters. */
-export function hrefWith(changes: Query): string {
+export function hrefWith(changes: AddressQuery): string {
   const { view, name, query } = currentAddress()
   return hrefOf(view, name, { ...query, page: '', ...changes })
 }
 
 /** Changes filters without a new entry in the browser's history. */
-export function setQuery(changes: Query): void {
+export function setQuery(changes: AddressQuery): void {
   history.replaceState(null, '', hrefWith(changes))
   redraw()
 }

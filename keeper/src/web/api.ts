@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { type ParameterOf, type RouteName, routeParameters } from '../features/console/routes.js'
 import type { ActionName, ActionRequest, ActionResult, Details, LiveViews, Summary } from '../features/console/types.js'
-import { type Query, searchOf, sitePath } from './address.js'
+import { type AddressQuery, searchOf, sitePath } from './address.js'
 import { namespace, settings } from './settings.js'
 
 const waitSeconds = 10
@@ -36,7 +36,7 @@ let clockOffsetMs = 0
 export const now = (): number => Date.now() + clockOffsetMs
 
 /** The parameters of a route. */
-export type QueryOf<Route extends RouteName> = { readonly [Name in ParameterOf<Route>]?: Query[string] }
+export type QueryOf<Route extends RouteName> = { readonly [Name in ParameterOf<Route>]?: AddressQuery[string] }
 
 /**
  * Rejects fields of `Given` that `Wanted` lacks. TypeScript itself checks for excess fields only in literals, not in
@@ -46,7 +46,7 @@ export type Exact<Given, Wanted> = Given & NoInfer<Record<Exclude<KeyOf<Given>, 
 type KeyOf<Given> = Given extends unknown ? keyof Given : never
 
 /** Without `site`, the request goes to the keepers that the page shows. */
-const urlOf = (route: RouteName | `actions/${ActionName}`, query: Query = {}, site?: string): string =>
+const urlOf = (route: RouteName | `actions/${ActionName}`, query: AddressQuery = {}, site?: string): string =>
   `${site === undefined ? '' : sitePath(site)}v1/console/${route}${searchOf({ ...query, namespace })}`
 
 /** Fetches with the user's token, and updates the clock offset. Rejects with an ApiError for an error status. */
@@ -174,7 +174,7 @@ export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly sum
  * Follows a live view by long polls. It sends only those parameters of `given` that the view's route takes. An error
  * keeps the last data, unless the user must log in.
  */
-export function useLive(page: string, name: keyof LiveViews, given: Query): Live {
+export function useLive(page: string, name: keyof LiveViews, given: AddressQuery): Live {
   const query = Object.fromEntries(routeParameters[name].map((parameter) => [parameter, given[parameter]]))
   const [live, setLive] = useState<Live>({})
   const { hidden } = document

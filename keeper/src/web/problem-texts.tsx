@@ -1,8 +1,8 @@
 /** Shows the sentences of a problem in the user's language, with links. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { Problem } from '../features/console/types.js'
-import type { Part, Sentence } from '../model/problems/sentence.js'
+import type { ShownProblem } from '../features/console/types.js'
+import type { PhrasePart, Sentence } from '../model/problems/sentence.js'
 import { problemTextOf } from '../model/problems/texts.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
@@ -16,7 +16,7 @@ export interface Shown {
   readonly advice: ComponentChildren
 }
 
-function shownPart(part: Part): ComponentChildren {
+function shownPart(part: PhrasePart): ComponentChildren {
   if (typeof part !== 'object') return part
   if (!('processes' in part)) return 'name' in part ? mono(part.name) : configLink(part.config)
   return shortList(part.processes, processLink, part.count)
@@ -24,7 +24,7 @@ function shownPart(part: Part): ComponentChildren {
 
 /** Returns a link and its text for the view that shows what the problem's suggested command would print. */
 function viewOf(
-  { kind, processes: [first = ''], count, profile, subject }: Problem,
+  { kind, processes: [first = ''], count, profile, subject }: ShownProblem,
   [, verb]: readonly string[],
 ): [href: string, Phrase] | undefined {
   if (kind === 'keeper-silent' && count > 0)
@@ -46,7 +46,7 @@ const otherProfiles: Readonly<Record<string, Phrase>> = {
 }
 
 /** Links to the profile that the keepers take automatically. */
-function profileOf({ profile, before: suspect }: Problem): ComponentChildren {
+function profileOf({ profile, before: suspect }: ShownProblem): ComponentChildren {
   if (!profile) return undefined
   const { state, kind, id, beforeRevision: before, reason, others = [] } = profile
   if (state !== 'taken')
@@ -68,7 +68,7 @@ function commandOf(argv: readonly string[]): ComponentChildren {
   return keeperCommand(...argv.slice(1))
 }
 
-export function shownProblem(problem: Problem): Shown {
+export function shownProblem(problem: ShownProblem): Shown {
   const { title, detail, advice, command = [] } = problemTextOf(problem)
   // `web.test.ts` checks that each phrase has a translation.
   const translate = ([phrase, ...parts]: Sentence): ComponentChildren[] =>

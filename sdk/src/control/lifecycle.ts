@@ -16,7 +16,7 @@ import {
 } from './lifecycle-state.js'
 import { defaultPolicy, type RolePolicy } from './role-policy.js'
 import { StartRetry } from './start-retry.js'
-import { type Ending, type Outcome, runTask, within } from './task.js'
+import { type Ending, runTask, type TaskOutcome, within } from './task.js'
 import type { LifeState, Slot } from './types.js'
 
 /** The lifecycle state that this process reports to the keepers. */
@@ -278,7 +278,7 @@ export class Lifecycle {
   }
 
   /** A `start` that timed out may still succeed, and then gets its `stop`: here, or later through `#unstopped`. */
-  async #stopLateStart(working: Working, { ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
+  async #stopLateStart(working: Working, { ended, reason }: Extract<TaskOutcome, { kind: 'late' }>): Promise<void> {
     if (this.slot) this.#becomeStopping(working, reason)
     const ending = await this.#keepSlotUntil(ended)
     if (ending?.kind === 'done') return await this.#stop(working.callbacks)
@@ -329,12 +329,12 @@ export class Lifecycle {
     return this.slot && (await within(this.#deps.runtime, this.#deps.lease.ttlMs, ended))
   }
 
-  #warn(name: string, outcome: Outcome): void {
+  #warn(name: string, outcome: TaskOutcome): void {
     if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `${name} failed: ${outcome.reason}`)
   }
 
   /** Runs one callback, with the timeout that the role's policy gives it. */
-  #call(name: keyof Callbacks, controller: AbortController, callbacks: Callbacks, slot?: Slot): Promise<Outcome> {
+  #call(name: keyof Callbacks, controller: AbortController, callbacks: Callbacks, slot?: Slot): Promise<TaskOutcome> {
     return runTask(this.#deps.runtime, (task) => callbacks[name]?.({ ...task, ...(slot && { slot }) }), {
       limitMs: this.policy[`${name}Ms`],
       controller,

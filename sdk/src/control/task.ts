@@ -8,7 +8,7 @@ export type Ending =
   | { readonly kind: 'failed'; readonly reason: string; readonly code?: string }
 
 /** `late`: the callback timed out, but it runs until `ended` resolves. */
-export type Outcome = Ending | { readonly kind: 'late'; readonly reason: string; readonly ended: Promise<Ending> }
+export type TaskOutcome = Ending | { readonly kind: 'late'; readonly reason: string; readonly ended: Promise<Ending> }
 
 export interface TaskOptions {
   /** The limit on time without progress; Infinity: none. */
@@ -25,12 +25,12 @@ export function runTask(
   runtime: Runtime,
   run: (task: Task) => unknown,
   { limitMs, controller, endsOnAbort, onProgress }: TaskOptions,
-): Promise<Outcome> {
+): Promise<TaskOutcome> {
   return new Promise((resolve) => {
     let cancel: CancelTimer = () => {}
     // The greatest share so far. It starts below 0, so that a first report of 0 counts as progress.
     let best = -1
-    const finish = (outcome: Outcome) => {
+    const finish = (outcome: TaskOutcome) => {
       cancel()
       // No share exceeds 1, so later progress cannot restart the timeout.
       best = 1

@@ -13,7 +13,7 @@ import type { Runtime } from '../runtime.js'
 import { Outstanding, Pending, type RequestsHost } from './outstanding.js'
 
 /** The options of a call. */
-export interface CallOptions<M extends Method> {
+export interface MethodOptions<M extends Method> {
   readonly signal?: AbortSignal | undefined
   /** Receives each result before the last one. */
   readonly onPart?: (part: Plain.Responses[M]) => void
@@ -34,10 +34,10 @@ export type RequestOf<M extends Method> = Plain.Requests[M] | (() => Plain.Reque
 export type Caller = <M extends Method>(
   method: M,
   request: RequestOf<M>,
-  options?: CallOptions<M>,
+  options?: MethodOptions<M>,
 ) => Promise<Plain.Responses[M] | undefined>
 
-interface Call extends Omit<CallOptions<Method>, 'onPart'> {
+interface Call extends Omit<MethodOptions<Method>, 'onPart'> {
   readonly method: Method
   write(): object
   takePart(result: Result__Output): void
@@ -80,7 +80,7 @@ export class Calls {
   call<M extends Method>(
     method: M,
     request: RequestOf<M>,
-    options: CallOptions<M> = {},
+    options: MethodOptions<M> = {},
   ): Promise<Plain.Responses[M] | undefined> {
     const write = (): object => typedCalls.writeCall(method, typeof request === 'function' ? request() : request)
     const takePart = (result: Result__Output): void => {

@@ -9,7 +9,7 @@ import { jittered } from './backoff.js'
 const leaderChangedCodes: ReadonlySet<string> = new Set(['E_PROPOSAL_DROPPED', 'E_UNCERTAIN'])
 
 /** The promise of a caller. */
-export interface Caller<Answer> {
+export interface Waiter<Answer> {
   /** Converts the answer to the result, or throws. */
   readonly read: (answer: Answer) => unknown
   readonly resolve: (value: unknown) => void
@@ -20,7 +20,7 @@ export interface Caller<Answer> {
 export class Pending<Body, Answer> {
   sequence = 0
   readonly body: Body
-  readonly caller: Caller<Answer>
+  readonly caller: Waiter<Answer>
   bytes = 0
   timeoutMs = 0
   /** By the monotonic clock. */
@@ -38,7 +38,7 @@ export class Pending<Body, Answer> {
   /** Stops listening to the caller's signal. */
   release: (() => void) | undefined
 
-  constructor(body: Body, caller: Caller<Answer>) {
+  constructor(body: Body, caller: Waiter<Answer>) {
     this.body = body
     this.caller = caller
   }

@@ -3,7 +3,7 @@ import { type Wait, waitOf } from '../arguments.js'
 import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import { type Caller, Outstanding, Pending, type RequestsHost } from './outstanding.js'
+import { Outstanding, Pending, type RequestsHost, type Waiter } from './outstanding.js'
 import { WriteOrder } from './write-order.js'
 
 /** A request in its wire form. It must not be shared, because its sequence is written into it when it is sent. */
@@ -128,7 +128,7 @@ export class Requests {
     this.#open.close(error)
   }
 
-  #add(body: RequestBody, wait: Wait, caller: Caller<Reply__Output>): void {
+  #add(body: RequestBody, wait: Wait, caller: Waiter<Reply__Output>): void {
     const pending = new Pending(body, caller)
     pending.bytes = roughSize(body)
     if (pending.bytes > limits.requestBytesMax) {

@@ -3,7 +3,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import { performance } from 'node:perf_hooks'
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { limits } from '../limits.js'
-import { type CallEvents, GrpcCall, GrpcStatus, type Outcome } from './grpc-call.js'
+import { type CallEvents, type CallOutcome, GrpcCall, GrpcStatus } from './grpc-call.js'
 import { prefixed } from './message-reader.js'
 
 const ends: (() => void)[] = []
@@ -31,13 +31,13 @@ async function serving(serve: (stream: ServerHttp2Stream) => void): Promise<stri
 interface Called {
   readonly call: GrpcCall
   readonly messages: string[]
-  readonly ended: Promise<Outcome>
+  readonly ended: Promise<CallOutcome>
 }
 
 function calling(endpoint: string, more: Partial<CallEvents> = {}): Called {
   const messages: string[] = []
-  let tell: (outcome: Outcome) => void = () => {}
-  const ended = new Promise<Outcome>((resolve) => {
+  let tell: (outcome: CallOutcome) => void = () => {}
+  const ended = new Promise<CallOutcome>((resolve) => {
     tell = resolve
   })
   const call = new GrpcCall(endpoint, '/test/Call', undefined, {

@@ -28,7 +28,7 @@ export const GrpcStatus = {
 } as const
 
 /** How a call ended. */
-export interface Outcome {
+export interface CallOutcome {
   readonly status: number
   readonly message: string
   /** The HTTP/2 trailers. Binary ones are in base64. */
@@ -46,7 +46,7 @@ export interface CallEvents {
   onMessage(message: Buffer): void
   /** The socket has all messages that were sent. */
   onSent?(): void
-  onEnded(outcome: Outcome): void
+  onEnded(outcome: CallOutcome): void
 }
 
 export class GrpcCall {
@@ -200,7 +200,7 @@ export class GrpcCall {
     this.#session.ping(() => clearTimeout(giveUp))
   }
 
-  #end(outcome: Outcome): void {
+  #end(outcome: CallOutcome): void {
     if (this.#ended) return
     this.#ended = true
     this.#events.onEnded(outcome)

@@ -12,7 +12,7 @@ import {
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import type { ClientStream, StreamEvents, Transport } from '../transport.js'
 import { Credentials } from './credentials.js'
-import { type CallEvents, GrpcCall, GrpcStatus, type Outcome } from './grpc-call.js'
+import { type CallEvents, type CallOutcome, GrpcCall, GrpcStatus } from './grpc-call.js'
 import { MessageFault } from './message-reader.js'
 import { setImmediate } from './timers.js'
 import { TlsDiagnosis, tlsOptions } from './tls.js'
@@ -93,7 +93,7 @@ function frameOf(message: Buffer): ServerFrame__Output {
 }
 
 /** The error of a call: the keeper's Status from the trailer, or else gRPC's status. Undefined for OK. */
-function errorOf({ status, message, trailers, cause }: Outcome): KeeperClientError | undefined {
+function errorOf({ status, message, trailers, cause }: CallOutcome): KeeperClientError | undefined {
   if (status === GrpcStatus.ok) return undefined
   const trailer = trailers[errorTrailer]
   try {

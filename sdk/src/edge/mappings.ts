@@ -3,12 +3,12 @@
 import { type JsonPath, jsonScanner, type PartReader } from './json-scanner.js'
 
 /** Lines and columns count from 0. */
-export interface Place {
+export interface TextPosition {
   readonly lineNumber: number
   readonly columnNumber: number
 }
 
-export interface Origin extends Place {
+export interface SourceOrigin extends TextPosition {
   /** With the map's `sourceRoot`. */
   readonly source: string
   /** Only if the place is where its segment begins. */
@@ -28,10 +28,14 @@ const VLQ = { bits: 5, more: 32 }
 /** The fields of a segment. One that has only the first marks code without a source. */
 const field = { column: 0, source: 1, line: 2, sourceColumn: 3, name: 4 }
 
-export const byPlace = (a: Place, b: Place): number => a.lineNumber - b.lineNumber || a.columnNumber - b.columnNumber
+export const byPlace = (a: TextPosition, b: TextPosition): number =>
+  a.lineNumber - b.lineNumber || a.columnNumber - b.columnNumber
 
 /** Returns the origin of each place that has one. Throws if the map is damaged. */
-export async function originsOf(map: Pieces, places: readonly Place[]): Promise<Map<Place, Origin>> {
+export async function originsOf(
+  map: Pieces,
+  places: readonly TextPosition[],
+): Promise<Map<TextPosition, SourceOrigin>> {
   const found = await segmentsAt(map, places.toSorted(byPlace))
   const wanted = {
     sources: new Set(Array.from(found.values(), ({ fields }) => fields[field.source])),
@@ -41,7 +45,7 @@ export async function originsOf(map: Pieces, places: readonly Place[]): Promise<
     map,
     (path) => path.at(-1) === 'sourceRoot' || wanted[path.at(-2) ?? '']?.has(path.at(-1)),
   )
-  const origins = new Map<Place, Origin>()
+  const origins = new Map<TextPosition, SourceOrigin>()
   for (const [place, { prefix, fields }] of found) {
     const [column, source, lineNumber = -1, columnNumber = -1, name] = fields
     const file = texts.get(`${prefix}sources,${source}`)
@@ -58,10 +62,14 @@ export async function originsOf(map: Pieces, places: readonly Place[]): Promise<
 }
 
 /** `prefix` is the path of the segment's map, which may be a section of an index map. */
-type Segments = Map<Place, { readonly prefix: string; readonly fields: Int32Array }>
+type Segments = Map<TextPosition, { readonly prefix: string; readonly fields: Int32Array }>
 
 /** Finds the segment that covers each place. An index map is read again with the `offsets` of its sections. */
-async function segmentsAt(map: Pieces, sorted: readonly Place[], offsets?: Map<string, string>): Promise<Segments> {
+async function segmentsAt(
+  map: Pieces,
+  sorted: readonly TextPosition[],
+  offsets?: Map<string, string>,
+): Promise<Segments> {
   const found: Segments = new Map()
   let last: { readonly prefix: string; readonly decode: ReturnType<typeof segmentDecoder> } | undefined
   const endLine = (): void => last?.decode(Buffer.from(';'), 0, 1)
@@ -94,9 +102,9 @@ async function valuesOf(json: Pieces, isWanted: (path: JsonPath) => boolean | un
 
 /** Returns a function that takes `mappings` in parts, and reports the segment that covers each of the sorted places. */
 function segmentDecoder(
-  places: readonly Place[],
-  start: Place,
-  cover: (place: Place, fields: Int32Array) => void,
+  places: readonly TextPosition[],
+  start: TextPosition,
+  cover: (place: TextPosition, fields: Int32Array) => void,
 ): (bytes: Buffer, begin: number, end: number) => void {
   // Each field is relative to that of the segment before, which reaches up to this one or to the end of its line.
   const fields = Int32Array.of(start.columnNumber, 0, 0, 0, 0)

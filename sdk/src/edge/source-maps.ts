@@ -8,10 +8,10 @@ import { findSourceMap } from 'node:module'
 import { isAbsolute, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { KeeperClientError } from '../errors.js'
-import { byPlace, digits, originsOf, type Pieces, type Place } from './mappings.js'
+import { byPlace, digits, originsOf, type Pieces, type TextPosition } from './mappings.js'
 
 /** A function as V8 names it. */
-export interface CallFrame extends Place {
+export interface CallFrame extends TextPosition {
   readonly functionName: string
   readonly url: string
 }
@@ -129,9 +129,9 @@ async function lookUp(url: URL, frames: CallFrame[], guard: Guard, buffer: Buffe
 }
 
 /** Finds the byte at which each place is. */
-async function offsetsOf(script: OpenFile, places: readonly Place[]): Promise<Map<Place, number>> {
+async function offsetsOf(script: OpenFile, places: readonly TextPosition[]): Promise<Map<TextPosition, number>> {
   const waiting = places.toSorted((a, b) => byPlace(b, a))
-  const offsets = new Map<Place, number>()
+  const offsets = new Map<TextPosition, number>()
   const now = { pieceAt: 0, lineNumber: 0, columnNumber: 0 }
   await script.each((piece) => {
     for (let at = 0, next = waiting.at(-1); next && at < piece.length;) {
@@ -157,14 +157,14 @@ function namesOf(
   script: OpenFile,
   { functionName, lineNumber, columnNumber }: CallFrame,
   offset: number,
-): Map<string, Place[]> {
+): Map<string, TextPosition[]> {
   const before = (bytes: number): string => {
     const text = script.read(Math.max(0, offset - bytes), Math.min(offset, bytes)).toString()
     return text.slice(text.lastIndexOf('\n') + 1)
   }
   const isConstructor = /constructor\s*$/.test(before(DECLARATION_BYTES.function))
   const text = before(DECLARATION_BYTES[isConstructor ? 'class' : 'function'])
-  const placesOf = (word: string): Place[] => {
+  const placesOf = (word: string): TextPosition[] => {
     const token = `(?<![\\w$])${word.replaceAll('$', '\\$')}(?![\\w$])`
     const declaration = isConstructor
       ? `(?<=class\\s+)${token}|${token}(?=\\s*=\\s*class\\b)`

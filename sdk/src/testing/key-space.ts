@@ -11,21 +11,21 @@ export interface Row {
   readonly lease: string
 }
 
-export interface Change {
+export interface KeyChange {
   readonly kv: Row
   readonly prevKv: Row | null
   readonly deleted: boolean
 }
 
 /** As etcd: no end means one key, and an end of one zero byte means all keys from `key` on. */
-export interface Span {
+export interface KeySpan {
   readonly key: Buffer
   readonly rangeEnd: Buffer
 }
 
 export const EMPTY: Buffer = Buffer.alloc(0)
 
-export function contains({ key: low, rangeEnd }: Span, key: Buffer): boolean {
+export function contains({ key: low, rangeEnd }: KeySpan, key: Buffer): boolean {
   if (rangeEnd.length === 0) return key.equals(low)
   return key.compare(low) >= 0 && ((rangeEnd.length === 1 && rangeEnd[0] === 0) || key.compare(rangeEnd) < 0)
 }
@@ -35,7 +35,7 @@ const idOf = (key: Buffer): string => key.toString('latin1')
 /** Keys with their whole history. */
 export class KeySpace {
   /** Oldest first, including those of the open transaction. */
-  readonly changes: Change[] = []
+  readonly changes: KeyChange[] = []
   readonly #rows = new Map<string, Row>()
   /** The revision before the open transaction. */
   #committed = 1
@@ -63,7 +63,7 @@ export class KeySpace {
   }
 
   /** Returns the rows of `span` in key order, as of `revision`; 0 means the newest. Throws E_FUTURE_REVISION. */
-  read(span: Span, revision = 0): Row[] {
+  read(span: KeySpan, revision = 0): Row[] {
     if (revision > this.revision)
       throw new KeeperClientError('E_FUTURE_REVISION', `revision ${revision}, newest ${this.revision}`)
     if (revision === 0 && span.rangeEnd.length === 0) return [this.get(span.key) ?? []].flat()
@@ -72,7 +72,7 @@ export class KeySpace {
   }
 
   /** The changes of this revision and of later ones. */
-  since(revision: number): Change[] {
+  since(revision: number): KeyChange[] {
     return this.changes.slice(this.changes.findLastIndex(({ kv }) => kv.modRevision < revision) + 1)
   }
 
@@ -95,7 +95,7 @@ export class KeySpace {
 }
 
 /** Takes `changes` back in `rows`, newest first. It reverses the given array in place. */
-function undo(rows: Map<string, Row>, changes: Change[]): Map<string, Row> {
+function undo(rows: Map<string, Row>, changes: KeyChange[]): Map<string, Row> {
   for (const { kv, prevKv } of changes.reverse()) {
     if (prevKv) rows.set(idOf(kv.key), prevKv)
     else rows.delete(idOf(kv.key))

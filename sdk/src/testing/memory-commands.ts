@@ -30,7 +30,7 @@ interface Command {
   running?: Promise<void> | undefined
 }
 
-export interface CommandsDeps {
+export interface MemoryCommandsDeps {
   readonly processes: Processes
   readonly timers: Timers
   readonly deliveries: Deliveries
@@ -41,12 +41,12 @@ export interface CommandsDeps {
 export class MemoryCommands {
   /** By the name of a command: what the test answers in place of the processes. */
   readonly replies = new Map<string, Reply>()
-  readonly #deps: CommandsDeps
+  readonly #deps: MemoryCommandsDeps
   readonly #commands = new Map<string, Command>()
   readonly #budgets = new WeakMap<Process, { readonly tokens: number; readonly atMs: number }>()
   #sent = 0
 
-  constructor(deps: CommandsDeps) {
+  constructor(deps: MemoryCommandsDeps) {
     this.#deps = deps
   }
 

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
 import { Metadata, type ServiceDefinition, type ServiceError } from '@grpc/grpc-js'
 import { status } from '@keeper/proto'
-import { type Assembly, assemble, type Host } from '../../../keeper/src/assemble.js'
+import { type Assembly, assemble, type Surroundings } from '../../../keeper/src/assemble.js'
 import { CleanupStack } from '../../../keeper/src/base/cleanup-stack.js'
 import type { KeeperError } from '../../../keeper/src/base/errors.js'
 import { limits } from '../../../keeper/src/base/limits.js'
@@ -70,7 +70,7 @@ export class SimKeeper {
     const logger = loggerOf(keepers, name)
     // A member without a folder counts as one that has never started.
     const recovered = { ...disk.recovered, home: { folder: name, founders: [] } }
-    const host: Host = {
+    const host: Surroundings = {
       member,
       clock,
       random,

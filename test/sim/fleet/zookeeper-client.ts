@@ -1,4 +1,4 @@
-import { Frames, type JuteReader, JuteWriter } from '../../../keeper/src/features/zookeeper/wire.js'
+import { FrameCutter, type JuteReader, JuteWriter } from '../../../keeper/src/features/zookeeper/wire.js'
 import { pick } from '../swarm.js'
 import type { Line } from './computer.js'
 import type { Service } from './service.js'
@@ -36,7 +36,7 @@ export class ZooKeeperClient {
   async connect(): Promise<boolean> {
     const { computer, owner } = this.#service
     const { endpoints, keepers } = computer.fleet
-    const frames = new Frames()
+    const frames = new FrameCutter()
     let isGreeted = false
     this.#drop()
     this.#line = computer.connect({

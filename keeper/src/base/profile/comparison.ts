@@ -3,7 +3,6 @@
 import { Functions } from './identity.js'
 import {
   type Amounts,
-  type Frame,
   frameOf,
   keyOf,
   nothing,
@@ -11,6 +10,7 @@ import {
   ranked,
   rankFunctions,
   type Sampled,
+  type StackFrame,
 } from './ranking.js'
 
 export interface ComparedFunction extends RankedFunction {
@@ -24,15 +24,16 @@ export interface ComparedFunction extends RankedFunction {
 export function comparable<One extends Sampled>(before: One, now: One): [before: One, now: One] {
   // A profile may lack columns, and then its anonymous functions of one line are one.
   const lines = new Set([...before.frames, ...now.frames].filter((frame) => !frame[3]).map(keyOf))
-  const byLine = (frame: Frame): Frame => {
-    const line: Frame = [frame[0], frame[1], frame[2]]
+  const byLine = (frame: StackFrame): StackFrame => {
+    const line: StackFrame = [frame[0], frame[1], frame[2]]
     return lines.has(keyOf(line)) ? line : frame
   }
   const functions = new Functions()
   const [later = [], earlier = []] = [now, before].map((one) =>
     functions.add({ stacks: one.stacks, frames: one.frames.map(byLine) }),
   )
-  const framesOf = (numbers: readonly number[]): Frame[] => numbers.map((at) => functions.frames[at] ?? ['', '', 0])
+  const framesOf = (numbers: readonly number[]): StackFrame[] =>
+    numbers.map((at) => functions.frames[at] ?? ['', '', 0])
   const scale = scaleOf(before, now)
   return [
     { ...before, frames: framesOf(earlier), stacks: before.stacks.map(([stack, value]) => [stack, value * scale]) },

@@ -6,7 +6,7 @@
  */
 
 import { groupBy } from '../lists.js'
-import { type Frame, isGo, isRuntime, keyOf, type Sampled } from './ranking.js'
+import { isGo, isRuntime, keyOf, type Sampled, type StackFrame } from './ranking.js'
 
 const ANONYMOUS = '(anonymous)'
 /** With more possible pairs than this for one name in one file, only functions at the same place are paired. */
@@ -14,7 +14,7 @@ const PAIRS_MAX = 10_000
 
 /** A JavaScript function. `neighbours` are the names of its callers and callees. */
 interface Placed {
-  readonly frame: Frame
+  readonly frame: StackFrame
   readonly neighbours: ReadonlySet<string>
 }
 
@@ -27,7 +27,7 @@ type KnownFile = Map<number, Placed>
 /** The functions of several profiles, each once. */
 export class Functions {
   /** By number. A function has the place that it has in the first profile that contains it. */
-  readonly frames: Frame[] = []
+  readonly frames: StackFrame[] = []
   readonly #ofGo = new Map<string, number>()
   /** A file has an entry for each path under which it was seen. */
   readonly #files = new Map<string, KnownFile>()
@@ -51,7 +51,7 @@ export class Functions {
     return numbers
   }
 
-  #addGo([full, file, line]: Frame): number {
+  #addGo([full, file, line]: StackFrame): number {
     // The type arguments of a generic function spell out whole structs, and change with their fields.
     const name = full.replace(/\[.*\]/s, '[...]')
     const number = this.#ofGo.get(name) ?? this.frames.length
@@ -101,7 +101,7 @@ function sharedEnd(a: readonly string[], b: readonly string[]): number {
 }
 
 function scriptFunctionsOf({ frames, stacks }: Pick<Sampled, 'frames' | 'stacks'>): Given[] {
-  const found = new Map<string, { frame: Frame; neighbours: Set<string>; indexes: number[] }>()
+  const found = new Map<string, { frame: StackFrame; neighbours: Set<string>; indexes: number[] }>()
   const functionAt = frames.map((frame, at) => {
     if (isGo(frame)) return undefined
     const one = found.get(keyOf(frame)) ?? { frame, neighbours: new Set<string>(), indexes: [] }
@@ -182,7 +182,7 @@ function pairFunctions(file: KnownFile, all: readonly Given[]): Map<Given, numbe
 
 const byPlace = ({ frame: a }: Placed, { frame: b }: Placed): number => a[2] - b[2] || (a[3] ?? 0) - (b[3] ?? 0)
 
-const lineAndColumn = ([, , line, column]: Frame): string => `${line}:${column}`
+const lineAndColumn = ([, , line, column]: StackFrame): string => `${line}:${column}`
 
 /**
  * Whether two anonymous functions may be one. A profile lacks those that it did not sample, so one at another place

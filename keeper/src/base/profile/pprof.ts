@@ -1,7 +1,7 @@
 import { type Profile, pprofOf } from '@keeper/proto/wire'
 import { decodePprof, type PprofFile, type PprofFunction } from './pprof-file.js'
 import { isValidProfile, malformed, withSampledCpu } from './profile.js'
-import { type Frame, isGo } from './ranking.js'
+import { isGo, type StackFrame } from './ranking.js'
 
 /** A profile with its file. */
 export interface ReadProfile {
@@ -77,7 +77,7 @@ export function profileOfPprof(file: PprofFile): Profile {
   return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read
 }
 
-function frameOf({ name, file, startLine }: PprofFunction, firstLine: number): Frame {
+function frameOf({ name, file, startLine }: PprofFunction, firstLine: number): StackFrame {
   const line = startLine || firstLine
   if (!name.startsWith('anonymous@')) return [name || '(unknown)', file, line]
   // An anonymous JavaScript function is named `anonymous@file:line:column`. The column tells those on a line apart.

@@ -14,7 +14,7 @@ import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import { plainName, SETTINGS_CONFIG } from '../../model/sources.js'
 import { type Context, withContext } from '../context.js'
 import { commitAdvice, editedSite } from '../files/editing-at-site.js'
-import { Draft } from '../files/editor.js'
+import { EditorFile } from '../files/editor.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
 import { parseSpread, parseWait, type WaitOptions, waitAndSpreadOptions } from '../input/waiting.js'
 import { printPublished } from '../output/published.js'
@@ -98,7 +98,7 @@ async function editUntilAccepted(
   atSite: SiteEdit | undefined,
 ): Promise<{ readonly result: PublishResult__Output; readonly sent: EditedFile } | number> {
   const file = atSite?.shown ?? live
-  const draft = await Draft.open(file.path)
+  const draft = await EditorFile.open(file.path)
   const original = editableText(file)
   const note = intro(header, file, atSite)
   let text = original
@@ -166,20 +166,20 @@ function errorLines(diagnostics: readonly Diagnostic__Output[], path: string, ab
   })
 }
 
-async function nothingDone({ output }: Context, draft: Draft, text: string): Promise<number> {
+async function nothingDone({ output }: Context, draft: EditorFile, text: string): Promise<number> {
   await draft.discard()
   if (output.json) output.value({ changed: false })
   else output.line(text.trim() === '' ? 'empty: nothing was changed' : 'unchanged: nothing was done')
   return ExitCode.done
 }
 
-async function givenUp({ output }: Context, draft: Draft, text: string): Promise<number> {
+async function givenUp({ output }: Context, draft: EditorFile, text: string): Promise<number> {
   output.error(`still not valid: nothing was changed; your text is kept in ${await draft.keep(text)}`)
   return ExitCode.invalidConfig
 }
 
 /** Keeps the user's text in a file after an error, and adds the file's path to the message. */
-async function withDraftPath(error: unknown, draft: Draft, text: string): Promise<unknown> {
+async function withDraftPath(error: unknown, draft: EditorFile, text: string): Promise<unknown> {
   const place = await draft.keep(text)
   if (!(error instanceof KeeperError)) return error
   return new KeeperError(error.code, `${error.message}; your text is kept in ${place}`, { ...error.details })

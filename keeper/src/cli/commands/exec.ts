@@ -13,7 +13,7 @@ import { runLifecycle } from '../exec/lifecycle.js'
 import { parseCommand, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
-import { claimTargets, parseTargets, type Target } from '../exec/targets.js'
+import { claimTargets, parseTargets, type RenderedFile } from '../exec/targets.js'
 import { parseUp } from '../exec/up.js'
 import { collect, parseDuration } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
@@ -172,7 +172,7 @@ function throwUnlessAborted(error: unknown, signal: AbortSignal): undefined {
 async function supervise(
   keeper: Keeper,
   supervisor: Supervisor,
-  targets: readonly Target[],
+  targets: readonly RenderedFile[],
   { joinTimeoutMs: timeoutMs = 0, signal }: JoinOptions,
 ): Promise<number> {
   const wait = { timeoutMs, ...(signal && { signal }) }

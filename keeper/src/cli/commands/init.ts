@@ -7,8 +7,8 @@ import { versionNumber } from '../../base/version.js'
 import { isSiteName } from '../../client/sites/file.js'
 import { SITES_FILE } from '../../compiler/source/naming.js'
 import { type Context, withContext } from '../context.js'
-import type { Written } from '../init/cluster.js'
-import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, zooKeeperEndpointOf } from '../init/hosts.js'
+import type { WrittenCluster } from '../init/cluster.js'
+import { ADMIN, endpointOf, type HostOptions, type InitHost, keepersOf, zooKeeperEndpointOf } from '../init/hosts.js'
 import { shellWord, siteEntry, zooKeeperLines } from '../init/texts.js'
 import { collect, parseWhole } from '../input/arguments.js'
 import { table } from '../output/output.js'
@@ -110,19 +110,19 @@ const installStep = (folder: string): string =>
   `Copy each host’s folder from ${folder} to the host, and run there as root: sh install.sh`
 const applyAccess = (folder: string): string => `keeper apply ${pathOf(folder, ADMIN, 'access')} --source access`
 
-const accessSteps = (folder: string, { missingLines, hasNewAccess }: Written): string[] => [
+const accessSteps = (folder: string, { missingLines, hasNewAccess }: WrittenCluster): string[] => [
   ...missingLines.map((line) => `Add to your access file, and publish it: ${line.trim()}`),
   ...(hasNewAccess ? [applyAccess(folder)] : []),
 ]
 
-/** The next steps for the clients. A `Host` without an address is a client. */
-const clientSteps = (hosts: readonly Host[]): string[] =>
+/** The next steps for the clients. A `InitHost` without an address is a client. */
+const clientSteps = (hosts: readonly InitHost[]): string[] =>
   hosts
     .filter(({ address }) => address === undefined)
     .map(({ name }) => `Give cert:${name} a line in the access file, and publish the file`)
 
 /** The next steps for the keepers that have got the port for ZooKeeper's clients. */
-function zooKeeperSteps(hosts: readonly Host[], { zookeeper, zookeeperTls }: Options): string[] {
+function zooKeeperSteps(hosts: readonly InitHost[], { zookeeper, zookeeperTls }: Options): string[] {
   if (zookeeper === undefined) return []
   const endpoints = hosts.flatMap((host) => zooKeeperEndpointOf(host) ?? []).join(',')
   const tls =
@@ -159,7 +159,7 @@ async function create(context: Context, [folder]: [string], options: Options): P
 }
 
 /** The entry for the file of sites. It names a folder below the home folder with `~`, because people share that file. */
-function siteLines(folder: string, { hosts }: Written, { site }: Options): string[] {
+function siteLines(folder: string, { hosts }: WrittenCluster, { site }: Options): string[] {
   const [name, admin, home] = [site ?? basename(resolve(folder)), resolve(folder, ADMIN), homedir()]
   return siteEntry(
     isSiteName(name) ? name : FOLDER,
@@ -205,7 +205,7 @@ async function renewHosts(context: Context, [folder, names]: [string, string[]],
 function report(
   { output }: Context,
   folder: string,
-  written: Written,
+  written: WrittenCluster,
   next: readonly string[],
   site?: readonly string[],
 ): number {

@@ -6,7 +6,7 @@ import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/error
 import { fetchPlan } from '../../client/applying.js'
 import { exact } from '../../client/exact.js'
 import { authorOf } from '../../client/git/author.js'
-import { type Origin, originOf, sendAnswering } from '../../client/git/checkout.js'
+import { type FilesOrigin, originOf, sendAnswering } from '../../client/git/checkout.js'
 import { sourceHeader, sourceNameOf } from '../../client/stored-name.js'
 import type { SourceTree } from '../../compiler/types.js'
 import { plainName } from '../../model/sources.js'
@@ -20,7 +20,7 @@ import { refuseWaveOptions, skipOption, type WaveOptions } from '../input/waves.
 import { hasDiffering } from '../output/files-state.js'
 import { plain } from '../output/plain.js'
 import { planComment } from '../output/plan-markdown.js'
-import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
+import { describePlan, type PrintedPlan, printPlan } from '../output/plan-view.js'
 import { printDiagnostics } from '../output/published.js'
 import type { Several, SiteContext } from '../sites/several.js'
 
@@ -83,7 +83,7 @@ export function planCommand(): Command {
 interface Directory {
   readonly dir: string
   readonly tree: SourceTree
-  readonly origin: Origin & { readonly author: string }
+  readonly origin: FilesOrigin & { readonly author: string }
 }
 
 const readOrigin = async (dir: string, { notify }: Pick<Context, 'notify'>): Promise<Directory['origin']> => ({
@@ -95,7 +95,7 @@ async function planAt(
   context: Context,
   directory: Directory,
   options: Options,
-): Promise<{ plan: Plan; header: ApplyHeader }> {
+): Promise<{ plan: PrintedPlan; header: ApplyHeader }> {
   const { dir, tree } = directory
   const reportDrift = !context.output.json || options.check === true
   const { reply, header } = await sendAnswering(
@@ -117,7 +117,7 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   const directory = { dir, tree: await readDirectory(dir, several.output), origin: await readOrigin(dir, several) }
   const { strayOverlays } = await import('../sites/stray-overlays.js')
   several.output.error(strayOverlays(directory.tree, several.choice.file))
-  const plans = new Map<string, Plan>()
+  const plans = new Map<string, PrintedPlan>()
   const planOne = async (context: SiteContext): Promise<number> => {
     const { plan } = await planAt(context, directory, options)
     plans.set(context.site.name, plan)
@@ -135,13 +135,18 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   return printPlans(several, planOne, { dir, plans, skipped, isComment: options.output === 'markdown' })
 }
 
-function checkedExitCode(context: Context, plan: Plan, options: Options): number {
+function checkedExitCode(context: Context, plan: PrintedPlan, options: Options): number {
   const code = exitCodeOf(plan)
   return code === ExitCode.done && options.check ? check(context, plan) : code
 }
 
 /** Adds the lists of instances in the changed configs, or with `areShown` in all. */
-async function withPlannedLists(context: Context, plan: Plan, directory: Directory, areShown: boolean): Promise<Plan> {
+async function withPlannedLists(
+  context: Context,
+  plan: PrintedPlan,
+  directory: Directory,
+  areShown: boolean,
+): Promise<PrintedPlan> {
   if (!plan.summary.ok || (!areShown && plan.configs.length === 0)) return plan
   const changed = new Set(plan.configs.map(({ name }) => plainName(name)))
   const texts = await plannedTexts(context, directory, (name) => areShown || changed.has(name))
@@ -164,13 +169,13 @@ const headerOf = async ({ dir, origin }: Directory, options: Options, context: C
  * Compares a folder with the live configs, regardless of what its source last published. Only the config
  * `wholeDiffOf` gets a diff, with the largest limit.
  */
-export async function planAgainstLive(context: Context, dir: string, wholeDiffOf: string): Promise<Plan> {
+export async function planAgainstLive(context: Context, dir: string, wholeDiffOf: string): Promise<PrintedPlan> {
   const tree = await readDirectory(dir, context.output)
   const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true, wholeDiffOf }
   return fetchPlan(context, header, tree)
 }
 
-function show({ output }: Context, plan: Plan, dir: string, more: object = {}): void {
+function show({ output }: Context, plan: PrintedPlan, dir: string, more: object = {}): void {
   const { summary, configs, lists } = plan
   const { diagnostics, ...rest } = summary
   printDiagnostics(output, diagnostics, dir)
@@ -179,13 +184,13 @@ function show({ output }: Context, plan: Plan, dir: string, more: object = {}): 
   else if (summary.ok) printPlan(output, describePlan(output, plan, dir), dir)
 }
 
-function showComment({ output }: Context, plan: Plan, dir: string): void {
+function showComment({ output }: Context, plan: PrintedPlan, dir: string): void {
   // A comment has no colours, also on a terminal.
   const description = describePlan({ ...output, terminal: false }, plan, dir)
   output.line(planComment(description, plan.summary.diagnostics, dir))
 }
 
-function exitCodeOf({ summary }: Plan): number {
+function exitCodeOf({ summary }: PrintedPlan): number {
   const [refusal] = summary.refusals
   if (!summary.ok) return ExitCode.invalidConfig
   // A plan that a hold would block in part exits with the conflict code.
@@ -194,7 +199,7 @@ function exitCodeOf({ summary }: Plan): number {
 }
 
 /** The exit code of `--check` for a plan that nothing blocks. */
-function check({ output }: Context, { summary, configs }: Plan): number {
+function check({ output }: Context, { summary, configs }: PrintedPlan): number {
   const names = [...configs.map(({ name }) => name), ...summary.differing]
   if (names.length === 0 && !hasDiffering(summary)) return ExitCode.done
   output.error(`--check · the files differ from what is live${names.length > 0 ? `: ${briefList(names)}` : ''}`)
@@ -207,7 +212,7 @@ async function savePlan(
   dir: string,
   header: ApplyHeader,
   tree: SourceTree,
-  { summary, configs }: Plan,
+  { summary, configs }: PrintedPlan,
   format: Options['output'],
 ): Promise<void> {
   const planned = configs.map(({ name, fromRevision, digest }) => ({ name, fromRevision, digest }))

@@ -2,7 +2,7 @@ import type { RolloutView__Output, WatchView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { Wait } from '../../client/following.js'
+import type { WaitGoal } from '../../client/following.js'
 import { authorOf } from '../../client/git/author.js'
 import { isInProgress } from '../../client/rollouts.js'
 import type { Asking } from '../../client/types.js'
@@ -119,7 +119,7 @@ export async function reportPromotion(
   context: Context,
   target: string,
   verb: 'promoted' | 'approved',
-  wait: Wait | undefined,
+  wait: WaitGoal | undefined,
 ): Promise<number> {
   const { client, output, namespace } = context
   const { rollouts } = await client.call('rollouts', 'List', { namespace, target })

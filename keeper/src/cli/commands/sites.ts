@@ -5,7 +5,7 @@ import { oneLine } from '../../base/one-line.js'
 import { type FullReading, type Lack, lacksOf, readFully } from '../../client/sites/catching-up.js'
 import { noFileError, outOfServiceText } from '../../client/sites/choice.js'
 import { overviewOf } from '../../client/sites/overview.js'
-import type { AnsweredSite, Overview, SourceState } from '../../client/sites/overview-types.js'
+import type { AnsweredSite, SitesOverview, SourceState } from '../../client/sites/overview-types.js'
 import { hasUncommittedEdits } from '../../model/commits.js'
 import { withContext } from '../context.js'
 import { counted } from '../output/counted.js'
@@ -129,7 +129,7 @@ const lackWords: Readonly<Record<Lack['kind'], string>> = {
 /** The changes on their way, the worst problems, the versions if they differ, and what the sites lack. */
 function notesOf(
   several: Several,
-  { sites, changes }: Overview,
+  { sites, changes }: SitesOverview,
   warnings: ReadonlyMap<string, readonly string[]>,
   lacks: readonly AdvisedLack[],
 ): string[] {

@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { storedName } from '../../client/stored-name.js'
-import { type FoundChangeSet, findChangeSet, type Target, targetOf } from '../../client/undoing.js'
+import { type FoundUndoTarget, findChangeSet, targetOf, type UndoTarget } from '../../client/undoing.js'
 import { type Context, withContext } from '../context.js'
 import { guardOption } from '../input/guarded.js'
 import { parseWait, waitAndSpreadOptions } from '../input/waiting.js'
@@ -53,7 +53,7 @@ async function resolveTarget(
   { client, namespace, output }: Context,
   what: string,
   options: UndoOptions,
-): Promise<Target | undefined> {
+): Promise<UndoTarget | undefined> {
   const found = await findChangeSet(client, { namespace, changeSet: what })
   const { set } = found
   const doubt = doubtOf(found, what, output.siteOption)
@@ -63,7 +63,7 @@ async function resolveTarget(
 
 /** A second undo of a name is deliberate, so only a bare one has a doubt after any undo. */
 function doubtOf(
-  { set, wentBack, afterUndo, afterRevert }: FoundChangeSet,
+  { set, wentBack, afterUndo, afterRevert }: FoundUndoTarget,
   what: string,
   siteOption: string,
 ): UndoDoubt | undefined {

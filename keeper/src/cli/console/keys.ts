@@ -9,7 +9,7 @@ const hashOf = (secret: string): string => createHash('sha256').update(secret).d
  * Admits browsers. The key in the printed address works once, because addresses end up in histories and terminals. A
  * browser gets a token for it, which ends with the command.
  */
-export class Keys {
+export class BrowserKeys {
   #key = ''
   readonly #tokens = new Set<string>()
 

@@ -5,21 +5,21 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Site } from '../../client/sites/file.js'
 import { within } from '../../client/sites/link.js'
-import { overviewOf, type Reading, readSite, spreadOf } from '../../client/sites/overview.js'
-import type { Overview, Spread } from '../../client/sites/overview-types.js'
+import { overviewOf, readSite, type SiteReading, spreadOf } from '../../client/sites/overview.js'
+import type { SitesOverview, Spread } from '../../client/sites/overview-types.js'
 import type { Several, SiteContext } from '../sites/several.js'
 
 export class SiteReadings {
   readonly #several: Several
   readonly #contexts = new Map<Site, SiteContext>()
   readonly #running = new Map<Site, Promise<void>>()
-  readonly #readings = new Map<string, { readonly reading: Reading | KeeperError; readonly atMs: number }>()
+  readonly #readings = new Map<string, { readonly reading: SiteReading | KeeperError; readonly atMs: number }>()
 
   constructor(several: Several) {
     this.#several = several
   }
 
-  async overview(): Promise<Overview> {
+  async overview(): Promise<SitesOverview> {
     return overviewOf(this.#several.choice, await this.#fresh(limits.siteRefreshMs))
   }
 
@@ -39,7 +39,7 @@ export class SiteReadings {
   }
 
   /** Asks all sites, and waits at most `waitMs`. A site whose last answer is old counts as not having answered. */
-  async #fresh(waitMs: number): Promise<ReadonlyMap<string, Reading | KeeperError>> {
+  async #fresh(waitMs: number): Promise<ReadonlyMap<string, SiteReading | KeeperError>> {
     await within(waitMs, Promise.all(this.#several.choice.sites.map((site) => this.#refresh(site)))).catch(() => {})
     const recent = [...this.#readings].filter(([, { atMs }]) => performance.now() - atMs < limits.siteUpstreamMs)
     return new Map(recent.map(([site, { reading }]) => [site, reading]))
@@ -52,7 +52,7 @@ export class SiteReadings {
   }
 
   async #read(site: Site): Promise<void> {
-    const read = async (): Promise<Reading> => {
+    const read = async (): Promise<SiteReading> => {
       const context = this.#contexts.get(site) ?? (await this.#several.connect(site))
       this.#contexts.set(site, context)
       return within(limits.siteAnswerMs, readSite(context))

@@ -16,13 +16,13 @@ import { serveRoute } from '../../http/route.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { allRights, bearerToken } from '../../session/rights.js'
 import type { Context } from '../types.js'
-import { Keys } from './keys.js'
+import { BrowserKeys } from './keys.js'
 import type { SiteReadings } from './readings.js'
 import type { Upstream } from './upstream.js'
 
 const LOOPBACK = '127.0.0.1'
 
-export interface Served {
+export interface ServedSites {
   /** By the name in the page's path. */
   readonly upstreams: ReadonlyMap<string, Upstream>
   /** The name in the path of the first view. */
@@ -37,9 +37,9 @@ const json = (value: object): Answer => valueAnswer(Buffer.from(JSON.stringify(v
 export async function serveConsole(
   { output, signal, namespace }: Omit<Context, 'client'>,
   port: number,
-  served: Served,
+  served: ServedSites,
 ): Promise<void> {
-  const keys = new Keys()
+  const keys = new BrowserKeys()
   const announce = (text: string): void => {
     const search = namespace === DEFAULT_NAMESPACE ? '' : `?${new URLSearchParams({ namespace })}`
     const path = `${SITE_PATH}${encodeURIComponent(served.first)}/`
@@ -66,7 +66,7 @@ export async function serveConsole(
 /** Resolves with undefined if it has sent the response itself. */
 type Routes = (request: IncomingMessage, response: ServerResponse) => Promise<Answer | undefined>
 
-function routes({ first, readings, upstreams }: Served, keys: Keys, onAdmitted: () => void): Routes {
+function routes({ first, readings, upstreams }: ServedSites, keys: BrowserKeys, onAdmitted: () => void): Routes {
   const page = pageRoute()
   const redeem = async (request: IncomingMessage): Promise<Answer> => {
     const token = keys.redeem(String(((await readJson(request)) as { key?: unknown } | null)?.key))

@@ -14,7 +14,7 @@ import { hostPortOf, parseHostPort } from '../../base/address.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { KeeperClient } from '../../client/client.js'
-import type { Connection } from '../../client/connection.js'
+import type { ConnectionSettings } from '../../client/connection.js'
 import { readStatus } from '../../client/keeper-state.js'
 import { within } from '../../client/sites/link.js'
 import { CLUSTER_HEADER } from '../../http/listener.js'
@@ -22,7 +22,7 @@ import { CLUSTER_HEADER } from '../../http/listener.js'
 /** A new gRPC connection to a site, and how to end it. */
 export interface Dialled {
   readonly client: KeeperClient
-  readonly connection: Connection
+  readonly connection: ConnectionSettings
   /** The HTTP addresses that the file names. */
   readonly http: readonly string[]
   close(): void
@@ -30,7 +30,7 @@ export interface Dialled {
 
 interface Target {
   readonly address: string
-  readonly connection: Connection
+  readonly connection: ConnectionSettings
 }
 
 /** Nothing else of the browser's request goes on, and so neither its token nor its cookies. */

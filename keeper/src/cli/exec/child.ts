@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { FOREGROUND_ADVICE, identify, namesOf, runsOn, Tree } from '@keeper/agent/programs'
 import { spawn } from 'cross-spawn'
 import { invalidArgument, KeeperError } from '../../base/errors.js'
-import { type Platform, platform } from '../../base/platform.js'
+import { type OperatingSystem, platform } from '../../base/platform.js'
 import { SignalRelay, sharesGroup } from './signal-relay.js'
 
 export interface ChildOptions {
@@ -157,7 +157,7 @@ const unstartable = (command: string, cause: NodeJS.ErrnoException): KeeperError
   )
 
 /** `HUP` or `SIGHUP` → `SIGHUP`; `none` → undefined. Throws E_INVALID_ARGUMENT. */
-export function parseSignal(text: string, on: Platform = platform): NodeJS.Signals | undefined {
+export function parseSignal(text: string, on: OperatingSystem = platform): NodeJS.Signals | undefined {
   if (text.toLowerCase() === 'none') return undefined
   if (!on.hasSignals)
     throw invalidArgument('--signal: Windows has no signals; leave it out, and let the command watch its files')

@@ -3,7 +3,7 @@
 import type { Lists, RenderedText } from '@keeper/agent'
 import type { Lacks } from '../../compiler/refs/process.js'
 import { type RenderedConfig, rendered } from '../../compiler/render/rendered.js'
-import type { Target } from './targets.js'
+import type { RenderedFile } from './targets.js'
 
 const underExec: Lacks = {
   address: 'set KEEPER_ADDRESS for keeper exec',
@@ -13,7 +13,7 @@ const underExec: Lacks = {
 
 /** As `rendered`, for `keeper exec`. It takes the address, folder and ports from the variables that an agent would set. */
 export function renderedByExec(
-  target: Target,
+  target: RenderedFile,
   config: RenderedConfig,
   instance: string,
   lists: Lists,

@@ -14,11 +14,11 @@ import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { platform } from '../../base/platform.js'
 import { Child, type ChildOptions } from './child.js'
 import { renderedByExec } from './render.js'
-import { readTarget, type Target, withDraft, withFolder, writeAll } from './targets.js'
+import { type RenderedFile, readTarget, withDraft, withFolder, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
-  readonly targets: readonly Target[]
+  readonly targets: readonly RenderedFile[]
   readonly command: readonly string[]
   readonly onChange: 'signal' | 'reread' | undefined
   /** The command that checks a new file. */

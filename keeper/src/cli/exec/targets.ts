@@ -23,7 +23,7 @@ import { syncFile } from '../../base/platform.js'
 import { readInput } from '../../base/read-input.js'
 
 /** One `--render` file. */
-export interface Target {
+export interface RenderedFile {
   /** The config to render. */
   readonly name: string
   /** The JSON pointer of the part to render; '' for the whole value. */
@@ -34,14 +34,14 @@ export interface Target {
 /**
  * Parses `--render` values: `push/room=/run/room.json`, `push/room#/redis=/run/redis.env`. Throws E_INVALID_ARGUMENT.
  */
-export function parseTargets(given: readonly string[]): Target[] {
+export function parseTargets(given: readonly string[]): RenderedFile[] {
   const targets = given.map(parseTarget)
   const twice = targets.find((one, at) => targets.findIndex(({ file }) => file === one.file) !== at)
   if (twice) throw invalidArgument(`--render: ${twice.file} is given twice`)
   return targets
 }
 
-function parseTarget(text: string): Target {
+function parseTarget(text: string): RenderedFile {
   const at = text.indexOf('=')
   const [what, file] = [text.slice(0, at), text.slice(at + 1)]
   const [name = '', pointer = ''] = what.split(/#(.*)/s, 2)
@@ -54,7 +54,7 @@ function parseTarget(text: string): Target {
  * Before the command starts: locks each file, tries a write in its folder, and removes old drafts.
  * Returns the locks. Throws E_RENDER_TARGET.
  */
-export async function claimTargets(targets: readonly Target[]): Promise<HostLock[]> {
+export async function claimTargets(targets: readonly RenderedFile[]): Promise<HostLock[]> {
   const locks: HostLock[] = []
   for (const { file } of targets) {
     try {
@@ -122,7 +122,7 @@ export async function withDraft<Result>(
 
 /** Makes a private folder beside the first target, where writing is known to work, and removes it after `use`. */
 export async function withFolder<Result>(
-  targets: readonly Target[],
+  targets: readonly RenderedFile[],
   use: (folder: string) => Promise<Result>,
 ): Promise<Result> {
   const file = targets[0]?.file ?? ''

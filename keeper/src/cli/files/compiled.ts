@@ -7,13 +7,12 @@ import { limits } from '../../base/limits.js'
 import type { CompileOutput, Diagnostic, SourceTree, TreeCompiler } from '../../compiler/types.js'
 import { ResultCache } from '../../compiler/worker/result-cache.js'
 import { CompileWorker } from '../../compiler/worker/worker.js'
+import type { Labels } from '../../model/audience.js'
 import type { Output } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
-import { type Progress, whileSlow } from '../output/while-slow.js'
+import { type ProgressOutput, whileSlow } from '../output/while-slow.js'
 import { attempt, removeOldFiles, userCacheFolder } from '../start/user-cache.js'
 import { readDirectory } from './read-directory.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /**
  * Compiles a directory as a keeper would, in a thread with a deadline and a memory cap. It compiles for a keeper with
@@ -37,7 +36,7 @@ export function compileTree(tree: SourceTree, options: { readonly deadlineMs?: n
 
 /** Whoever waits for the compile. */
 interface User {
-  readonly output?: Progress
+  readonly output?: ProgressOutput
   readonly signal?: AbortSignal
 }
 

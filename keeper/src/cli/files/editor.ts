@@ -13,7 +13,7 @@ import { readInput } from '../../base/read-input.js'
 const slashCommentExtensions = new Set(['.json', '.jsonc', '.json5'])
 
 /** A temporary file for the editor, in a private folder. */
-export class Draft {
+export class EditorFile {
   readonly path: string
   readonly #folder: string
   readonly #mark: string
@@ -25,8 +25,8 @@ export class Draft {
   }
 
   /** The file gets the base name of `name`, so that the editor can detect its language. */
-  static async open(name: string): Promise<Draft> {
-    return new Draft(await mkdtemp(join(tmpdir(), 'keeper-edit-')), name)
+  static async open(name: string): Promise<EditorFile> {
+    return new EditorFile(await mkdtemp(join(tmpdir(), 'keeper-edit-')), name)
   }
 
   /**

@@ -2,10 +2,10 @@ import { KeeperError } from '../../base/errors.js'
 import { withCommittedLineEnds } from '../../client/git/working-tree.js'
 import { readTree } from '../../compiler/source/read-tree.js'
 import type { SourceTree } from '../../compiler/types.js'
-import { type Progress, whileSlow } from '../output/while-slow.js'
+import { type ProgressOutput, whileSlow } from '../output/while-slow.js'
 
 /** Reads a config directory. Throws E_INVALID_ARGUMENT if it cannot be read. */
-export async function readDirectory(dir: string, output?: Progress): Promise<SourceTree> {
+export async function readDirectory(dir: string, output?: ProgressOutput): Promise<SourceTree> {
   let filesRead = 0
   const read = (refresh: () => void): Promise<SourceTree> =>
     readTree(dir, (files) => {

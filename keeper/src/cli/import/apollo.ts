@@ -13,7 +13,7 @@ import {
   readApolloExport,
 } from './apollo-export.js'
 import { namespaceText, withInherited } from './apollo-items.js'
-import { ClusterFiles, type Served } from './cluster-files.js'
+import { ClusterFiles, type ServedText } from './cluster-files.js'
 import type { ImportEntry, ImportSource } from './item.js'
 import { Notes } from './notes.js'
 
@@ -21,7 +21,7 @@ import { Notes } from './notes.js'
 type Namespace = readonly [NamespaceFile, ...NamespaceFile[]]
 
 /** The values of a namespace by folded cluster name. A cluster without values is absent. */
-type Releases = ReadonlyMap<string, Served>
+type Releases = ReadonlyMap<string, ServedText>
 
 /** The namespace that every app owns. */
 const ownNamespace = 'application'
@@ -82,9 +82,9 @@ class Environment {
     const path = app === '' ? name : `${app}/${name}`
     const own = await releasesOf(namespace)
     const { owner, inherited } = await this.#linkOf(main, path)
-    const servedTo = (cluster: string): Served | undefined =>
+    const servedTo = (cluster: string): ServedText | undefined =>
       laidOver(releaseFor(own, cluster), releaseFor(inherited, cluster), owner, extension)
-    const clusters = new Map<string, Served>()
+    const clusters = new Map<string, ServedText>()
     for (const [id, { cluster }] of [...inherited, ...own]) {
       const served = id === defaultCluster ? undefined : servedTo(id)
       if (served) clusters.set(this.#clusterNames.get(folded(app, id)) ?? cluster, served)
@@ -115,7 +115,7 @@ class Environment {
   /** The owner of a linked namespace, and its releases. A namespace that is the app's own inherits none. */
   async #linkOf(main: NamespaceFile, path: string): Promise<{ owner: string; inherited: Releases }> {
     const name = fullName(main)
-    const unlinked = { owner: main.app, inherited: new Map<string, Served>() }
+    const unlinked = { owner: main.app, inherited: new Map<string, ServedText>() }
     if (name === ownNamespace || this.#definitions.has(folded(main.app, name))) return unlinked
     const owner = this.#public.get(folded(name))?.app
     if (owner === undefined) {
@@ -135,7 +135,7 @@ class Environment {
  * so one without values counts as never released.
  */
 async function releasesOf(namespace: Namespace): Promise<Releases> {
-  const releases = new Map<string, Served>()
+  const releases = new Map<string, ServedText>()
   for (const { file, cluster, extension } of namespace) {
     const origin = { path: file.path, cluster }
     if (releases.has(folded(cluster))) continue
@@ -149,16 +149,16 @@ async function releasesOf(namespace: Namespace): Promise<Releases> {
   return releases
 }
 
-const releaseFor = (releases: Releases, cluster: string): Served | undefined =>
+const releaseFor = (releases: Releases, cluster: string): ServedText | undefined =>
   releases.get(cluster) ?? releases.get(defaultCluster)
 
 /** A namespace in another format than properties has one key, so the app's text replaces the owner's. */
 function laidOver(
-  own: Served | undefined,
-  inherited: Served | undefined,
+  own: ServedText | undefined,
+  inherited: ServedText | undefined,
   owner: string,
   extension: string,
-): Served | undefined {
+): ServedText | undefined {
   if (!own || !inherited) return own ?? inherited
   if ('reason' in own || extension !== 'properties') return own
   if ('reason' in inherited) return { ...own, reason: `it links ${inherited.path}: ${inherited.reason}` }

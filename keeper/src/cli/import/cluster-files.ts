@@ -12,7 +12,7 @@ import type { ImportEntry, Item, Skipped } from './item.js'
 import type { Notes } from './notes.js'
 
 /** The text that a cluster gets, or the reason why it is unknown. `path` and `cluster` say where it comes from. */
-export type Served = { readonly path: string; readonly cluster: string } & (
+export type ServedText = { readonly path: string; readonly cluster: string } & (
   | { readonly bytes: Uint8Array }
   | { readonly reason: string }
 )
@@ -24,9 +24,9 @@ export interface ClusteredConfig {
   readonly extension: string
   readonly audience: NonNullable<Item['audience']>
   /** Absent if the other clusters get nothing. */
-  readonly base: Served | undefined
+  readonly base: ServedText | undefined
   /** By the value of the label `idc`. */
-  readonly clusters: ReadonlyMap<string, Served>
+  readonly clusters: ReadonlyMap<string, ServedText>
 }
 
 interface ConfigFile {
@@ -105,7 +105,7 @@ export class ClusterFiles {
   }
 }
 
-function checked(served: Served, extension: string): ConfigFile | Skipped {
+function checked(served: ServedText, extension: string): ConfigFile | Skipped {
   if ('reason' in served) return { path: served.path, reason: served.reason }
   const { path, bytes } = served
   const format = formats.get(extension)

@@ -12,7 +12,7 @@ export interface Pair {
   readonly key: string
 }
 
-export interface Subject {
+export interface CertificateSubject {
   readonly name: string
   /** IP addresses and DNS names under which it serves. */
   readonly addresses: readonly string[]
@@ -32,7 +32,7 @@ const certText = (certificate: x509.X509Certificate): string => `${certificate.t
 const notBefore = (): Date => new Date(Date.now() - limits.initBackdateMs)
 
 /** A self-signed CA with a P-256 key. */
-export class Authority {
+export class CertificateAuthority {
   readonly #certificate: x509.X509Certificate
   readonly #key: webcrypto.CryptoKey
 
@@ -41,22 +41,25 @@ export class Authority {
     this.#key = key
   }
 
-  static async create(name: string): Promise<Authority> {
-    return Authority.#selfSigned([{ CN: [name] }], await newKeys())
+  static async create(name: string): Promise<CertificateAuthority> {
+    return CertificateAuthority.#selfSigned([{ CN: [name] }], await newKeys())
   }
 
   /** Rejects unless the pair is a P-256 certificate and its key. */
-  static async open({ cert, key }: Pair): Promise<Authority> {
+  static async open({ cert, key }: Pair): Promise<CertificateAuthority> {
     const privateKey = createPrivateKey(key)
     if (!new X509Certificate(cert).checkPrivateKey(privateKey)) throw new Error('the key is not that of the CA')
     const der = privateKey.export({ type: 'pkcs8', format: 'der' })
-    return new Authority(
+    return new CertificateAuthority(
       new x509.X509Certificate(cert),
       await subtle.importKey('pkcs8', der, algorithm, true, ['sign']),
     )
   }
 
-  static async #selfSigned(name: x509.JsonName | x509.Name, keys: webcrypto.CryptoKeyPair): Promise<Authority> {
+  static async #selfSigned(
+    name: x509.JsonName | x509.Name,
+    keys: webcrypto.CryptoKeyPair,
+  ): Promise<CertificateAuthority> {
     const certificate = await x509.X509CertificateGenerator.createSelfSigned({
       name,
       keys,
@@ -70,7 +73,7 @@ export class Authority {
         await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
       ],
     })
-    return new Authority(certificate, keys.privateKey)
+    return new CertificateAuthority(certificate, keys.privateKey)
   }
 
   get pair(): Pair {
@@ -82,13 +85,13 @@ export class Authority {
   }
 
   /** The same CA with a later expiry. Its name and key stay, so its certificates remain valid. */
-  async extended(): Promise<Authority> {
+  async extended(): Promise<CertificateAuthority> {
     const publicKey = await this.#certificate.publicKey.export(algorithm, ['verify'])
-    return Authority.#selfSigned(this.#certificate.subjectName, { publicKey, privateKey: this.#key })
+    return CertificateAuthority.#selfSigned(this.#certificate.subjectName, { publicKey, privateKey: this.#key })
   }
 
   /** A new key, and a certificate for `days`. */
-  async sign({ name, addresses, usages }: Subject, days: number): Promise<Pair> {
+  async sign({ name, addresses, usages }: CertificateSubject, days: number): Promise<Pair> {
     const { publicKey, privateKey } = await newKeys()
     const names = addresses.map((value): x509.JsonGeneralName => ({ type: isIP(value) ? 'ip' : 'dns', value }))
     const certificate = await x509.X509CertificateGenerator.create({

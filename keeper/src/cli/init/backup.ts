@@ -3,14 +3,14 @@
 import { readFileSync } from 'node:fs'
 import { limits } from '../../base/limits.js'
 import type { Files } from './folder.js'
-import { endpointsOf, type Host } from './hosts.js'
+import { endpointsOf, type InitHost } from './hosts.js'
 
 /** The name in the backup's certificate. No host or client can have it, because their names have no `@`. */
-export const backupName = ({ name }: Host): string => `backup@${name}`
+export const backupName = ({ name }: InitHost): string => `backup@${name}`
 
-export const backupAccessLine = (host: Host): string => `- { who: 'cert:${backupName(host)}', may: [backup] }\n`
+export const backupAccessLine = (host: InitHost): string => `- { who: 'cert:${backupName(host)}', may: [backup] }\n`
 
-const service = (hosts: readonly Host[]): string => `# /etc/systemd/system/keeper-backup.service
+const service = (hosts: readonly InitHost[]): string => `# /etc/systemd/system/keeper-backup.service
 [Unit]
 Description=Backup of Keeper
 Wants=network-online.target
@@ -46,7 +46,7 @@ WantedBy=timers.target
 `
 
 /** The files for the folder of `host`, which asks its own keeper first. */
-export const backupFiles = (host: Host, hosts: readonly Host[]): Files => ({
+export const backupFiles = (host: InitHost, hosts: readonly InitHost[]): Files => ({
   'keeper-backup': readFileSync(new URL('../../../bin/backup.sh', import.meta.url), 'utf8'),
   'keeper-backup.service': service([host, ...hosts.filter(({ name }) => name !== host.name)]),
   'keeper-backup.timer': timer,

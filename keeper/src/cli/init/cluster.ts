@@ -6,10 +6,10 @@ import { parse as parseYaml } from 'yaml'
 import { invalidArgument } from '../../base/errors.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
-import { Authority, type Pair, type Subject } from './authority.js'
+import { CertificateAuthority, type CertificateSubject, type Pair } from './authority.js'
 import { backupAccessLine, backupFiles, backupName } from './backup.js'
 import { exists, type Files, readFile, writeFiles } from './folder.js'
-import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, withHosts } from './hosts.js'
+import { ADMIN, checkHosts, type HostOptions, type InitHost, keepersOf, withHosts } from './hosts.js'
 import { installScript } from './install-script.js'
 import { accessHead, accessLine, agentUnit, environment, keeperOptions, keeperUnit } from './texts.js'
 import { withZooKeeper } from './zookeeper.js'
@@ -20,19 +20,19 @@ interface Inventory {
   readonly id: string
   /** The label `site` of its keepers and agents. */
   readonly site?: string | undefined
-  readonly hosts: readonly Host[]
+  readonly hosts: readonly InitHost[]
 }
 
 interface Cluster extends Inventory {
   readonly folder: string
-  readonly clients: Authority
-  readonly peers: Authority
+  readonly clients: CertificateAuthority
+  readonly peers: CertificateAuthority
   readonly days: number
 }
 
-export interface Written {
+export interface WrittenCluster {
   /** The hosts and clients that got files. Each has `keeper` or `agent` only if that part was written now. */
-  readonly hosts: readonly Host[]
+  readonly hosts: readonly InitHost[]
   /** Lines for the access file that the user must add. */
   readonly missingLines: readonly string[]
   /** The access file got lines, so the user must publish it. */
@@ -40,16 +40,16 @@ export interface Written {
   /** The label `site` that the hosts from before lack. */
   readonly newSite?: string | undefined
   /** The keepers from before whose keeper.yaml lacks the port for ZooKeeper's clients. */
-  readonly lackingPort?: readonly Host[]
+  readonly lackingPort?: readonly InitHost[]
 }
 
 const INVENTORY = `${ADMIN}/cluster.json`
 const SECRET_KEY = `${ADMIN}/secret.key`
 const ACCESS_FILE = `${ADMIN}/access/_keeper/access.yaml`
-const admin: Host = { name: ADMIN }
+const admin: InitHost = { name: ADMIN }
 
 /** Writes the folders of a new cluster. Rejects with E_INVALID_ARGUMENT without changing any file. */
-export async function createCluster(folder: string, options: HostOptions, days: number): Promise<Written> {
+export async function createCluster(folder: string, options: HostOptions, days: number): Promise<WrittenCluster> {
   if (exists(folder, INVENTORY))
     throw invalidArgument(
       `${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`,
@@ -58,8 +58,8 @@ export async function createCluster(folder: string, options: HostOptions, days: 
   if (keepersOf(hosts).length === 0)
     throw invalidArgument('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
   const id = randomBytes(4).toString('hex')
-  const clients = await Authority.create(`Keeper clients CA ${id}`)
-  const peers = await Authority.create(`Keeper peers CA ${id}`)
+  const clients = await CertificateAuthority.create(`Keeper clients CA ${id}`)
+  const peers = await CertificateAuthority.create(`Keeper peers CA ${id}`)
   const cluster: Cluster = { v: 1, id, site: options.site, hosts, folder, clients, peers, days }
   const secretKey = `${newSealingKey(systemRandom)}\n`
   writeFiles(folder, {
@@ -79,7 +79,7 @@ export async function createCluster(folder: string, options: HostOptions, days: 
  * Adds hosts, or a keeper or agent to an existing host, and appends their lines to the access file. Rejects as
  * `createCluster`.
  */
-export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
+export async function addHosts(folder: string, options: HostOptions, days: number): Promise<WrittenCluster> {
   const known = await openCluster(folder, days)
   const site = known.site ?? options.site
   if (site !== (options.site ?? site))
@@ -118,7 +118,7 @@ export async function renewHosts(
   names: readonly string[],
   days: number,
   ca: boolean,
-): Promise<Written> {
+): Promise<WrittenCluster> {
   if (ca && names.length > 0) throw invalidArgument('--ca changes the files of every host: leave out the names')
   const known = await openCluster(folder, days)
   const cluster = ca
@@ -151,9 +151,9 @@ async function openCluster(folder: string, days: number): Promise<Cluster> {
       throw invalidArgument(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
     }
   }
-  const authority = (name: string): Promise<Authority> => {
+  const authority = (name: string): Promise<CertificateAuthority> => {
     const key = readFile(folder, `${ADMIN}/${name}.key`)
-    return opened(`${ADMIN}/${name}.pem`, (cert) => Authority.open({ cert, key }))
+    return opened(`${ADMIN}/${name}.pem`, (cert) => CertificateAuthority.open({ cert, key }))
   }
   const inventory = await opened(INVENTORY, (text) => {
     const read = JSON.parse(text) as Inventory
@@ -169,39 +169,42 @@ const inventoryFile = ({ v, id, site, hosts }: Inventory): Files => ({
 })
 
 /** The host with only the parts, keeper or agent, that `before` lacks. */
-const addedParts = ({ keeper, agent, ...host }: Host, before: Host | undefined): Host => ({
+const addedParts = ({ keeper, agent, ...host }: InitHost, before: InitHost | undefined): InitHost => ({
   ...host,
   ...(keeper && !before?.keeper && { keeper }),
   ...(agent && !before?.agent && { agent }),
 })
 
-const accessLines = (hosts: readonly Host[]): string[] => [
+const accessLines = (hosts: readonly InitHost[]): string[] => [
   ...keepersOf(hosts).map(backupAccessLine),
   ...hosts.filter(({ agent }) => agent).map(accessLine),
 ]
 
 /** The access file with `lines`, or else the lines for the user to add. */
-function withLines(folder: string, lines: readonly string[]): Omit<Written, 'hosts'> & { readonly accessFile: Files } {
+function withLines(
+  folder: string,
+  lines: readonly string[],
+): Omit<WrittenCluster, 'hosts'> & { readonly accessFile: Files } {
   const text = lines.length > 0 ? appended(folder, lines) : undefined
   if (text === undefined) return { accessFile: {}, missingLines: lines, hasNewAccess: false }
   return { accessFile: { [ACCESS_FILE]: text }, missingLines: [], hasNewAccess: true }
 }
 
-const inFolderOf = ({ name }: Host, files: Files): [path: string, text: string][] =>
+const inFolderOf = ({ name }: InitHost, files: Files): [path: string, text: string][] =>
   Object.entries(files).map(([file, text]) => [`${name}/${file}`, text])
 
-const installScripts = ({ id }: Cluster, hosts: readonly Host[]): Files =>
+const installScripts = ({ id }: Cluster, hosts: readonly InitHost[]): Files =>
   Object.fromEntries(
     hosts.flatMap((host) => (host.address ? inFolderOf(host, { 'install.sh': installScript(id) }) : [])),
   )
 
-const lacksBackup = (folder: string, { name, keeper }: Host): boolean =>
+const lacksBackup = (folder: string, { name, keeper }: InitHost): boolean =>
   keeper !== undefined && !exists(folder, `${name}/backup.pem`)
 
-const missingBackupFiles = ({ folder, hosts }: Cluster, host: Host): Files =>
+const missingBackupFiles = ({ folder, hosts }: Cluster, host: InitHost): Files =>
   Object.fromEntries(inFolderOf(host, backupFiles(host, hosts)).filter(([path]) => !exists(folder, path)))
 
-const backupCertificate = async ({ clients, days }: Cluster, host: Host): Promise<Files> =>
+const backupCertificate = async ({ clients, days }: Cluster, host: InitHost): Promise<Files> =>
   pairFiles(
     `${host.name}/backup`,
     await clients.sign({ name: backupName(host), addresses: [], usages: ['clientAuth'] }, days),
@@ -221,10 +224,10 @@ function appended(folder: string, lines: readonly string[]): string | undefined 
 const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem`]: cert, [`${path}.key`]: key })
 
 /** The base name of the certificate and key files of a client. */
-const clientFile = ({ name }: Host): string => (name === ADMIN ? ADMIN : 'client')
+const clientFile = ({ name }: InitHost): string => (name === ADMIN ? ADMIN : 'client')
 
 /** New keys and certificates, with the certificates of the CAs that each holder trusts. */
-async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<Files> {
+async function certificates(cluster: Cluster, hosts: readonly InitHost[]): Promise<Files> {
   const { clients, peers, days } = cluster
   const daysLeft = Math.floor((Math.min(clients.endsMs, peers.endsMs) - Date.now()) / 86_400_000)
   if (days > daysLeft)
@@ -234,7 +237,12 @@ async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<F
   const files: Files = {}
   for (const host of hosts) {
     const { name, address, keeper, agent } = host
-    const sign = async (file: string, by: Authority, usages: Subject['usages'], ...all: string[]): Promise<void> => {
+    const sign = async (
+      file: string,
+      by: CertificateAuthority,
+      usages: CertificateSubject['usages'],
+      ...all: string[]
+    ): Promise<void> => {
       Object.assign(
         files,
         pairFiles(`${name}/${file}`, await by.sign({ name, addresses: [...new Set(all)], usages }, days)),
@@ -254,9 +262,9 @@ async function certificates(cluster: Cluster, hosts: readonly Host[]): Promise<F
 }
 
 /** Builds the options and units: all files that `renew` does not replace. */
-function settings({ folder, site, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
+function settings({ folder, site, hosts: all }: Cluster, hosts: readonly InitHost[], secretKey: () => string): Files {
   const linesOf = (values: readonly string[]): string => values.map((value) => `${value}\n`).join('')
-  const filesOf = (host: Host): Files => ({
+  const filesOf = (host: InitHost): Files => ({
     ...(host.address === undefined && { env: environment(resolve(folder, host.name), clientFile(host), all) }),
     ...(host.keeper && {
       'keeper.yaml': keeperOptions(host, all, site),

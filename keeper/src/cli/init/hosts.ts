@@ -23,7 +23,7 @@ export interface ZooKeeperSettings extends PortFlags {
 }
 
 /** A host or client that gets a folder. Without `address` it is a client: a person, a service or CI. */
-export interface Host {
+export interface InitHost {
   /** The name of its folder, its member, its agent and its certificates. */
   readonly name: string
   readonly address?: string
@@ -58,17 +58,17 @@ export const portOffsets = { client: 0, peer: 1, http: 80 } as const
 type Port = keyof typeof portOffsets
 
 /** `host:port` of a keeper. `at` replaces its address. */
-export const endpointOf = ({ address = '', keeper }: Host, port: Port, at: string = address): string =>
+export const endpointOf = ({ address = '', keeper }: InitHost, port: Port, at: string = address): string =>
   hostPortOf(at, (keeper?.port ?? CLIENT_PORT) + portOffsets[port])
 
 /** `host:port` for ZooKeeper's clients, if the host serves them. `at` replaces its address. */
-export const zooKeeperEndpointOf = ({ address = '', keeper }: Host, at: string = address): string | undefined =>
+export const zooKeeperEndpointOf = ({ address = '', keeper }: InitHost, at: string = address): string | undefined =>
   keeper?.zookeeper && hostPortOf(at, keeper.zookeeper.port)
 
-export const keepersOf = (hosts: readonly Host[]): Host[] => hosts.filter(({ keeper }) => keeper)
+export const keepersOf = (hosts: readonly InitHost[]): InitHost[] => hosts.filter(({ keeper }) => keeper)
 
 /** The value of KEEPER_ENDPOINTS. */
-export const endpointsOf = (hosts: readonly Host[]): string =>
+export const endpointsOf = (hosts: readonly InitHost[]): string =>
   keepersOf(hosts)
     .map((host) => endpointOf(host, 'client'))
     .join(',')
@@ -77,11 +77,11 @@ export const endpointsOf = (hosts: readonly Host[]): string =>
  * Adds the hosts in the options to `known`. A keeper's host can gain an agent, and the reverse. Throws
  * E_INVALID_ARGUMENT, E_TOO_MANY.
  */
-export function withHosts(known: readonly Host[], options: HostOptions): Host[] {
+export function withHosts(known: readonly InitHost[], options: HostOptions): InitHost[] {
   const hosts = [...known]
-  const add = (kind: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<Host>): void => {
+  const add = (kind: 'keeper' | 'agent', { name, address, port }: Entry, settings: Partial<InitHost>): void => {
     // An entry without a name matches by address. With a port it matches only a host that has no keeper yet.
-    const same = (one: Host): boolean =>
+    const same = (one: InitHost): boolean =>
       name === undefined ? one.address === address && (port === undefined || !one.keeper) : one.name === name
     const before = hosts.find(same)
     // The name for a host that was given none: its address, and its port if it has one.
@@ -109,7 +109,7 @@ export function withHosts(known: readonly Host[], options: HostOptions): Host[] 
 }
 
 /** Throws for names that cannot be folders and principals, and for ports that two keepers would share. */
-export function checkHosts(hosts: readonly Host[]): void {
+export function checkHosts(hosts: readonly InitHost[]): void {
   if (hosts.length > limits.hostsMax) throw new KeeperError('E_TOO_MANY', `more than ${limits.hostsMax} hosts`)
   // Some file systems ignore the case of a folder's name.
   const taken = new Set([ADMIN])

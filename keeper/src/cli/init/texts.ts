@@ -7,7 +7,7 @@ import {
   type AgentSettings,
   endpointOf,
   endpointsOf,
-  type Host,
+  type InitHost,
   keepersOf,
   zooKeeperEndpointOf,
 } from './hosts.js'
@@ -21,18 +21,18 @@ const unitWord = (text: string): string =>
   /^[\w./:=,-]+$/.test(text) ? text : JSON.stringify(text).replace(/[%$]/g, '$&$&')
 
 /** A keeper listens on all interfaces for a DNS name, because on the host itself it often resolves to loopback. */
-const listenAddressOf = ({ address = '' }: Host): string =>
+const listenAddressOf = ({ address = '' }: InitHost): string =>
   isIP(address) || address === 'localhost' ? address : '0.0.0.0'
 
 /** The lines of keeper.yaml for ZooKeeper's clients; empty for a keeper without that port. */
-export function zooKeeperLines(host: Host): string {
+export function zooKeeperLines(host: InitHost): string {
   if (!host.keeper?.zookeeper) return ''
   const { port: _, ...flags } = host.keeper.zookeeper
   return stringify({ listenZookeeper: zooKeeperEndpointOf(host, listenAddressOf(host)), ...flags })
 }
 
 /** The file for `keeper serve -f`. */
-export function keeperOptions(host: Host, hosts: readonly Host[], site?: string): string {
+export function keeperOptions(host: InitHost, hosts: readonly InitHost[], site?: string): string {
   const { name, address = '', keeper } = host
   // The founding members: those that `keeper init` wrote, and not `keeper init add`.
   const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
@@ -99,7 +99,7 @@ ProtectHome=yes
 PrivateTmp=yes`,
 )
 
-export function agentUnit({ name, address = '' }: Host, agent: AgentSettings, hosts: readonly Host[]): string {
+export function agentUnit({ name, address = '' }: InitHost, agent: AgentSettings, hosts: readonly InitHost[]): string {
   const options = [
     ['--name', name, '--address', address, '--data-dir', `/var/lib/keeper-agent/${name}`],
     ...agent.labels.map((label) => ['--label', label]),
@@ -130,7 +130,7 @@ TasksMax=infinity`,
  * Builds a shell file that points the command line and the SDK at the keepers. `folder` is absolute, because a sourced
  * file cannot find its own path.
  */
-export function environment(folder: string, file: string, hosts: readonly Host[]): string {
+export function environment(folder: string, file: string, hosts: readonly InitHost[]): string {
   const variables = {
     KEEPER_ENDPOINTS: endpointsOf(hosts),
     KEEPER_CACERT: `${folder}/clients-ca.pem`,
@@ -142,7 +142,7 @@ export function environment(folder: string, file: string, hosts: readonly Host[]
 }
 
 /** The cluster's entry in `keeper-sites.yaml`, with the administrator's certificate. `folder` is as the file should name it. */
-export function siteEntry(name: string, folder: string, hosts: readonly Host[]): string[] {
+export function siteEntry(name: string, folder: string, hosts: readonly InitHost[]): string[] {
   const entry = {
     endpoints: endpointsOf(hosts).split(','),
     cacert: `${folder}/clients-ca.pem`,
@@ -155,7 +155,7 @@ export function siteEntry(name: string, folder: string, hosts: readonly Host[]):
 }
 
 /** The line of the access file that lets a host's agent in. */
-export function accessLine({ name, agent }: Host): string {
+export function accessLine({ name, agent }: InitHost): string {
   const on = agent?.on.length ? `, on: [${agent.on.map((one) => `'${one}'`).join(', ')}]` : ''
   return `- { who: 'cert:${name}', may: [agent]${on} }\n`
 }

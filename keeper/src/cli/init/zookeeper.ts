@@ -2,7 +2,7 @@
 
 import { invalidArgument } from '../../base/errors.js'
 import { zooKeeperOptions } from '../input/zookeeper-options.js'
-import { type Host, type HostOptions, portOffsets, type ZooKeeperSettings } from './hosts.js'
+import { type HostOptions, type InitHost, portOffsets, type ZooKeeperSettings } from './hosts.js'
 
 const USUAL_PORT = 2181
 const LAST_PORT = 65_535
@@ -30,7 +30,7 @@ async function askedFor(options: HostOptions): Promise<ZooKeeperSettings | undef
  * Gives each keeper that lacks it the port: as the options say, or else as the first keeper has it. Keepers that share
  * an address take the next free ports. A host that does not change stays the same object.
  */
-export async function withZooKeeper(hosts: readonly Host[], options: HostOptions): Promise<readonly Host[]> {
+export async function withZooKeeper(hosts: readonly InitHost[], options: HostOptions): Promise<readonly InitHost[]> {
   const asked = await askedFor(options)
   const known = hosts.find(({ keeper }) => keeper?.zookeeper)?.keeper?.zookeeper
   if (asked && known)
@@ -48,7 +48,7 @@ export async function withZooKeeper(hosts: readonly Host[], options: HostOptions
   })
 }
 
-function portsOf({ keeper }: Host): number[] {
+function portsOf({ keeper }: InitHost): number[] {
   if (!keeper) return []
   const own = Object.values(portOffsets).map((offset) => keeper.port + offset)
   return keeper.zookeeper ? [...own, keeper.zookeeper.port] : own

@@ -2,7 +2,7 @@ import { asKeeperError, invalidArgument, isErrorCode, KeeperError } from '../../
 import { parseAs } from './arguments.js'
 
 /** The identity from `--as`. The SDK takes the missing fields from KEEPER_* variables. */
-export interface ProcessIdentity {
+export interface AssumedIdentity {
   readonly cluster?: string
   readonly role?: string
   readonly instance?: string
@@ -10,7 +10,7 @@ export interface ProcessIdentity {
 }
 
 /** Parses `--as` into a process identity. Throws E_INVALID_ARGUMENT if it is only an instance name. */
-export function processIdentity(as: string | undefined): ProcessIdentity {
+export function processIdentity(as: string | undefined): AssumedIdentity {
   const { asInstance, asLabels = {} } = parseAs(as)
   if (asInstance !== undefined)
     throw invalidArgument(`--as: expected cluster=…,role=…[,instance=…][,label=…], got "${as}"`)

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from 'commander'
 import { invalidArgument } from '../../base/errors.js'
-import type { Wait } from '../../client/following.js'
+import type { WaitGoal } from '../../client/following.js'
 import type { Output } from '../output/output.js'
 import { parseDuration, parseLabelOption } from './arguments.js'
 
@@ -56,7 +56,7 @@ function allowBareWait(command: Command): Command {
 }
 
 /** Parses the waiting options. Returns undefined without `--wait`. Throws E_INVALID_ARGUMENT. */
-export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
+export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): WaitGoal | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
   const labels = options.waitFor

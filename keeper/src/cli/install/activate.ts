@@ -1,20 +1,20 @@
 /** Makes a version the one that a host runs: checks, links, restarts, waits for evidence, and goes back on a failure. */
 
 import { asKeeperError, KeeperError } from '../../base/errors.js'
-import { type Condition, conditionOf, untilReady } from './evidence.js'
+import { conditionOf, type Readiness, untilReady } from './evidence.js'
 import { COMMAND } from './layout.js'
-import { interrupted, type Operator, type Service } from './service.js'
+import { type InstalledService, interrupted, type Operator } from './service.js'
 import { journalOf, order, stateOf } from './systemd.js'
 import { forgetUnfinished, readUnfinished, writeUnfinished } from './unfinished.js'
 import { type Links, pruneVersions, readLinks, versionOf, versionOfProcess, writeLinks } from './versions.js'
 
 interface Restart {
-  readonly service: Service
-  readonly before: Condition
+  readonly service: InstalledService
+  readonly before: Readiness
 }
 
 /** Starts the units that do not run, and restarts none. This is all that renewed certificates need. */
-export async function startUnits(services: readonly Service[], operator: Operator): Promise<void> {
+export async function startUnits(services: readonly InstalledService[], operator: Operator): Promise<void> {
   for (const { unit } of services) await order('start', unit)
   for (const service of services)
     await untilReady(service, operator, { version: undefined, mayWait: true }).catch(async (error: unknown) => {
@@ -32,7 +32,7 @@ export async function startUnits(services: readonly Service[], operator: Operato
  */
 export async function activate(
   command: string,
-  services: readonly Service[],
+  services: readonly InstalledService[],
   operator: Operator,
   { isForced, isBack }: { readonly isForced: boolean; readonly isBack: boolean },
 ): Promise<void> {
@@ -85,18 +85,18 @@ export async function activate(
   await forgetUnfinished()
   for (const name of await pruneVersions()) operator.tell(`removed the unused version ${name}`)
 
-  function switchOver(service: Service): Promise<void> {
+  function switchOver(service: InstalledService): Promise<void> {
     switched.add(service)
     return restartUnit(service, version, operator)
   }
 }
 
-async function runsOther({ unit }: Service, version: string): Promise<boolean> {
+async function runsOther({ unit }: InstalledService, version: string): Promise<boolean> {
   const running = await versionOfProcess((await stateOf(unit)).pid)
   return running !== undefined && running !== version
 }
 
-async function restartUnit(service: Service, version: string, { tell }: Operator): Promise<void> {
+async function restartUnit(service: InstalledService, version: string, { tell }: Operator): Promise<void> {
   await service.beforeRestart()
   tell(`starting ${service.unit} with ${version}`)
   await order('restart', service.unit)
@@ -109,7 +109,7 @@ async function restartUnit(service: Service, version: string, { tell }: Operator
 async function goBack(
   old: Links,
   failed: Links,
-  moved: readonly Service[],
+  moved: readonly InstalledService[],
   served: readonly string[],
   operator: Operator,
 ): Promise<string | undefined> {
@@ -133,7 +133,7 @@ async function goBack(
   }
 }
 
-async function withJournal(thrown: unknown, { unit }: Service): Promise<KeeperError> {
+async function withJournal(thrown: unknown, { unit }: InstalledService): Promise<KeeperError> {
   const error = asKeeperError(thrown)
   if (error.code !== 'E_INSTALL') return error
   return new KeeperError('E_INSTALL', `${error.message}. Its journal ends with:\n${await journalOf(unit)}`)

@@ -11,17 +11,17 @@ import { KeeperClient } from '../../client/client.js'
 import { type ConnectionOptions, parseEndpoints, tlsFiles } from '../../client/connection.js'
 import { isKeeperFailure } from '../../client/retry.js'
 import { AGENT_UNIT } from './layout.js'
-import { refusalOfOldKeepers, type Seen, type Service } from './service.js'
+import { type InstalledService, refusalOfOldKeepers, type ServiceState } from './service.js'
 import { type Setting, settingsOf } from './systemd.js'
 
-const SILENT: Seen = { state: 'unready', text: 'does not answer on its socket' }
-const REFUSED: Seen = {
+const SILENT: ServiceState = { state: 'unready', text: 'does not answer on its socket' }
+const REFUSED: ServiceState = {
   state: 'waits',
   text: 'is not connected yet: the keepers admit it once you publish an access file with its line',
   isRefused: true,
 }
 
-export async function agentService(): Promise<Service> {
+export async function agentService(): Promise<InstalledService> {
   const setting = await settingsOf(AGENT_UNIT)
   const name = setting('--name') ?? hostname()
   const dataDir = setting('--data-dir') ?? `/var/lib/keeper-agent/${name}`
@@ -32,15 +32,15 @@ export async function agentService(): Promise<Service> {
     ])
   let before: readonly LocalProcess[] = []
   let hasAnswered = false
-  let asked: { readonly atMs: number; readonly obstacle: Seen | undefined } | undefined
+  let asked: { readonly atMs: number; readonly obstacle: ServiceState | undefined } | undefined
 
-  async function obstacleNow(): Promise<Seen | undefined> {
+  async function obstacleNow(): Promise<ServiceState | undefined> {
     if (!asked || performance.now() - asked.atMs >= limits.installAdmissionMs)
       asked = { obstacle: await obstacleOf(name, setting), atMs: performance.now() }
     return asked.obstacle
   }
 
-  async function withProcesses(text: string): Promise<Seen> {
+  async function withProcesses(text: string): Promise<ServiceState> {
     if (before.length === 0) return { state: 'ready', text }
     const now = await ask<LocalProcess[]>({ kind: 'ps' })
     if (!now) return SILENT
@@ -53,7 +53,7 @@ export async function agentService(): Promise<Service> {
     return { state: 'ready', text: `${text}, with ${adopted.length} of ${before.length} processes adopted${ended}` }
   }
 
-  async function observe(): Promise<Seen> {
+  async function observe(): Promise<ServiceState> {
     const answer = await ask<LocalLink>({ kind: 'ps', link: true })
     hasAnswered ||= answer !== undefined
     if (answer?.isConnected) return withProcesses('is connected')
@@ -104,7 +104,7 @@ async function isAdmitted(name: string, setting: Setting, takesAnyRelease = fals
 }
 
 /** What keeps the agent from joining. Undefined if nothing does. */
-async function obstacleOf(name: string, setting: Setting): Promise<Seen | undefined> {
+async function obstacleOf(name: string, setting: Setting): Promise<ServiceState | undefined> {
   try {
     return (await isAdmitted(name, setting, true)) ? undefined : REFUSED
   } catch (thrown) {

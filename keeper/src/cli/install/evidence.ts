@@ -3,15 +3,15 @@
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { COMMAND } from './layout.js'
-import { type Look, type Operator, type Service, waitFor } from './service.js'
+import { type InstalledService, type Operator, type Poll, waitFor } from './service.js'
 import { stateOf } from './systemd.js'
 import { versionOfProcess } from './versions.js'
 
-export type Condition = 'ready' | 'unready' | 'down'
+export type Readiness = 'ready' | 'unready' | 'down'
 
 /** How a unit is before its restart. One that is not ready fails the install, unless `isForced`. */
-export function conditionOf(service: Service, operator: Operator, isForced: boolean): Promise<Condition> {
-  const look = async (): Promise<Look<Condition>> => {
+export function conditionOf(service: InstalledService, operator: Operator, isForced: boolean): Promise<Readiness> {
+  const look = async (): Promise<Poll<Readiness>> => {
     if ((await stateOf(service.unit)).pid === 0) return { result: 'down' }
     const { state, text } = await service.observe()
     if (state === 'ready') return { result: 'ready' }
@@ -30,13 +30,17 @@ export interface Expected {
 }
 
 /** Waits until one process of the unit has been ready for a while, and says so. Rejects with E_INSTALL. */
-export async function untilReady(service: Service, operator: Operator, { version, mayWait }: Expected): Promise<void> {
+export async function untilReady(
+  service: InstalledService,
+  operator: Operator,
+  { version, mayWait }: Expected,
+): Promise<void> {
   const { unit } = service
   const restartsBefore = (await stateOf(unit)).restarts
   /** The version of the newest process that was seen. */
   let running: string | undefined
   let steady: { readonly pid: number; readonly sinceMs: number } | undefined
-  const look = async (): Promise<Look<string>> => {
+  const look = async (): Promise<Poll<string>> => {
     const { pid, restarts, lastExitCode } = await stateOf(unit)
     running = (await versionOfProcess(pid)) ?? running
     const seen = await service.observe()

@@ -19,13 +19,13 @@ import { checkOptionsFile } from '../commands/serve.js'
 import { parseCluster } from '../input/arguments.js'
 import { conditionOf } from './evidence.js'
 import { KEEPER_UNIT, SETTINGS } from './layout.js'
-import type { Operator, Seen, Service } from './service.js'
+import type { InstalledService, Operator, ServiceState } from './service.js'
 import { settingsOf } from './systemd.js'
 import { Turn } from './turn.js'
 
 const CA_FILE = `${SETTINGS}/clients-ca.pem`
 
-export async function keeperService(operator: Operator): Promise<Service> {
+export async function keeperService(operator: Operator): Promise<InstalledService> {
   const setting = await settingsOf(KEEPER_UNIT)
   const file = setting('-f') ?? setting('--file') ?? `${SETTINGS}/keeper.yaml`
   const inFile = readOptions(file)
@@ -41,11 +41,11 @@ export async function keeperService(operator: Operator): Promise<Service> {
   const dataDir = required('data-dir')
   const turn = new Turn({ name, dataDir, endpoint, tls }, operator)
 
-  async function observe(): Promise<Seen> {
+  async function observe(): Promise<ServiceState> {
     const answer = await askReady(web, tls !== undefined).catch((error: Error) => error)
     if (answer instanceof Error) return { state: 'unready', text: `does not answer at ${web}: ${answer.message}` }
     if (answer.isReady) return { state: 'ready', text: 'is ready' }
-    const unready: Seen = { state: 'unready', text: `is not ready: ${answer.body}` }
+    const unready: ServiceState = { state: 'unready', text: `is not ready: ${answer.body}` }
     const found = await Promise.all(peers.map(({ peer }) => listens(peer)))
     const absent = peers.filter((_, at) => !found[at]).map((one) => `${one.name} (${one.peer})`)
     // A new cluster needs all founders. After a stop of all keepers, a majority must return.
@@ -54,7 +54,7 @@ export async function keeperService(operator: Operator): Promise<Service> {
     return { state: 'waits', text: `is not ready yet: it waits for its peers ${absent.join(', ')}` }
   }
 
-  const service: Service = {
+  const service: InstalledService = {
     unit: KEEPER_UNIT,
     observe,
     async requireUpgradable(isForced) {

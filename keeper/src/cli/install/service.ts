@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-export interface Seen {
+export interface ServiceState {
   /** `waits`: it runs, and lacks only what other hosts or the operator must still provide. */
   readonly state: 'ready' | 'waits' | 'unready'
   /** It goes on from the name of the unit: "is ready". */
@@ -13,9 +13,9 @@ export interface Seen {
   readonly isRefused?: boolean
 }
 
-export interface Service {
+export interface InstalledService {
   readonly unit: string
-  observe(): Promise<Seen>
+  observe(): Promise<ServiceState>
   /** Rejects if the cluster, or what has joined it, is too old for this release. */
   requireUpgradable(isForced: boolean): Promise<void>
   /** Rejects if a restart would harm the cluster. */
@@ -39,13 +39,13 @@ export const refusalOfOldKeepers = ({ code, message }: KeeperError): KeeperError
   code === 'E_UNSUPPORTED' ? new KeeperError('E_INSTALL', `nothing is restarted: ${message}`) : undefined
 
 /** One look at what is awaited: the result, or the reason why there is none yet. */
-export type Look<Result> = { readonly result: Result } | { readonly pending: string }
+export type Poll<Result> = { readonly result: Result } | { readonly pending: string }
 
 /** Looks until there is a result, with lines of progress. After `waitMs` it throws what `failure` makes of the last reason. */
 export async function waitFor<Result>(
   { tell, signal }: Operator,
   waitMs: number,
-  look: () => Promise<Look<Result>>,
+  look: () => Promise<Poll<Result>>,
   failure: (pending: string) => KeeperError,
 ): Promise<Result> {
   const startMs = performance.now()

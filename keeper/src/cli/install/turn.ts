@@ -10,7 +10,7 @@ import { findForUpgrade, type UpgradeFindings } from '../../client/upgrade-findi
 import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
 import { tokenHash } from '../../model/records/access.js'
 import { judgeRestart } from './quorum.js'
-import { type Look, type Operator, refusalOfOldKeepers, waitFor } from './service.js'
+import { type Operator, type Poll, refusalOfOldKeepers, waitFor } from './service.js'
 
 export interface LocalKeeper {
   readonly name: string
@@ -47,7 +47,7 @@ export class Turn {
     const { endpoint, tls } = this.#keeper
     using client = new KeeperClient([endpoint], { tls, token: this.#token })
     this.#operator.tell('reading the releases of the connected SDKs and agents')
-    const look = async (): Promise<Look<UpgradeFindings>> => ({
+    const look = async (): Promise<Poll<UpgradeFindings>> => ({
       result: await findForUpgrade(client, this.#operator.signal),
     })
     return await this.#waitFor(limits.installCheckMs, look)
@@ -58,7 +58,7 @@ export class Turn {
     if (!this.#hasToken) await this.#getToken()
     await this.#waitFor(limits.installTurnMs, async () => this.#lock(this.#lease?.id ?? (await this.#getLease())))
     let index: number | undefined
-    const look = async (): Promise<Look<readonly string[]>> => {
+    const look = async (): Promise<Poll<readonly string[]>> => {
       const { members } = await this.#client.call('members', 'List', {})
       // The lock was just written, so the newest entry is at least that one.
       index ??= Math.max(...members.map(({ match }) => Number(match)))
@@ -86,8 +86,8 @@ export class Turn {
   }
 
   /** A call may fail for a moment, when the host before this one restarts the leader. */
-  #waitFor<Result>(waitMs: number, look: () => Promise<Look<Result>>): Promise<Result> {
-    const orPending = (thrown: unknown): Look<Result> => {
+  #waitFor<Result>(waitMs: number, look: () => Promise<Poll<Result>>): Promise<Result> {
+    const orPending = (thrown: unknown): Poll<Result> => {
       const error = asKeeperError(thrown)
       if (isKeeperFailure(error)) return { pending: `the cluster does not answer: ${error.message}` }
       if (error.code === 'E_QUORUM_AT_RISK') throw error
@@ -100,7 +100,7 @@ export class Turn {
     const file = initFile(this.#keeper.dataDir)
     writeInitFile(this.#keeper.dataDir, tokenHash(this.#token))
     // The keeper deletes the file once the cluster has stored the token.
-    const look = async (): Promise<Look<true>> =>
+    const look = async (): Promise<Poll<true>> =>
       existsSync(file) ? { pending: 'the check of the quorum needs a write by the cluster' } : { result: true }
     try {
       this.#hasToken = await this.#waitFor(limits.installCheckMs, look)
@@ -117,7 +117,7 @@ export class Turn {
     return id
   }
 
-  async #lock(lease: string): Promise<Look<true>> {
+  async #lock(lease: string): Promise<Poll<true>> {
     const { name } = this.#keeper
     const [held] = (await this.#client.call('kv', 'Range', { key: KEY })).kvs
     const holder = held ? Buffer.from(held.value).toString() : name

@@ -5,7 +5,7 @@ import { UNFINISHED } from './layout.js'
 import type { Links } from './versions.js'
 
 /** Later releases read it, so its keys must not change. */
-export interface Unfinished {
+export interface UnfinishedUpgrade {
   readonly command: string
   /** True for `--back`. The links alone would send its repeat in the other direction. */
   readonly isBack: boolean
@@ -15,10 +15,10 @@ export interface Unfinished {
   readonly served: readonly string[]
 }
 
-export const readUnfinished = (): Promise<Unfinished | undefined> =>
+export const readUnfinished = (): Promise<UnfinishedUpgrade | undefined> =>
   readFile(UNFINISHED, 'utf8').then(JSON.parse, () => undefined)
 
-export async function writeUnfinished(install: Unfinished): Promise<void> {
+export async function writeUnfinished(install: UnfinishedUpgrade): Promise<void> {
   await writeFile(`${UNFINISHED}.new`, JSON.stringify(install), { flush: true })
   await rename(`${UNFINISHED}.new`, UNFINISHED)
 }

@@ -25,14 +25,14 @@ export const plainLines = (lines: readonly ViewLine[], by = 0): string[] =>
 export const fileOf = (path: string): string => path.replace(/^[^(]*\//, '')
 
 /** `paths` stand in for a diff that the client may not read, or whose values are no longer stored. */
-export interface Change {
+export interface ShownDiff {
   readonly diff: Difference | null
   readonly paths: readonly ShortChange[]
   readonly pathsTotal?: number
 }
 
 /** The lines of a change. `rest` is the command that shows what the keeper left out. */
-export function changeLines(output: Output, { diff, paths, pathsTotal = 0 }: Change, rest: string): ViewLine[] {
+export function changeLines(output: Output, { diff, paths, pathsTotal = 0 }: ShownDiff, rest: string): ViewLine[] {
   const lines = diff?.parts.length ? partsLines(output, diff.parts) : pathLines(paths, pathsTotal)
   return diff ? [...lines, ...leftOutLines(output, diff, rest)] : lines
 }

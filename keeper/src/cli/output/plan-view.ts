@@ -34,7 +34,7 @@ import { touchLines } from './touches.js'
 
 const namesShown = 3
 
-export interface Plan extends FetchedPlan {
+export interface PrintedPlan extends FetchedPlan {
   /** The texts that list instances, and whether to show them whole. */
   readonly lists?: { readonly texts: readonly PlannedText[]; readonly areShown: boolean }
 }
@@ -45,7 +45,7 @@ export interface Plan extends FetchedPlan {
  */
 export function describePlan(
   output: Output,
-  { summary, configs, lists }: Plan,
+  { summary, configs, lists }: PrintedPlan,
   dir: string,
   isForAnySite = false,
 ): PlanDescription {

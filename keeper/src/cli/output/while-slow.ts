@@ -1,6 +1,6 @@
 import type { Output } from './output.js'
 
-export type Progress = Pick<Output, 'progress'>
+export type ProgressOutput = Pick<Output, 'progress'>
 
 const SLOW_MS = 500
 const REFRESH_MS = 250
@@ -10,7 +10,7 @@ const REFRESH_MS = 250
  * `refresh` itself.
  */
 export async function whileSlow<Result>(
-  output: Progress | undefined,
+  output: ProgressOutput | undefined,
   textOf: (seconds: number) => string,
   work: (refresh: () => void) => Promise<Result>,
 ): Promise<Result> {

@@ -9,7 +9,7 @@ import type { Context } from '../context.js'
 import { table } from '../output/output.js'
 import type { Fetched, ProfileQuery } from './fetch-profiles.js'
 import { flameGraph } from './flame-graph.js'
-import { changeReport, type Report, reportOf } from './report.js'
+import { changeReport, type ProfileReport, reportOf } from './report.js'
 
 /** Prints profiles, and writes the file `out`. Returns the exit code. Throws E_INVALID_ARGUMENT. */
 export async function printProfiles(
@@ -53,7 +53,7 @@ function comparisonOf(
   { beforeRevision }: ProfileQuery,
   all: AddedProfile,
   { profiles, baselines, baselineTitle = '' }: Fetched,
-): Report | undefined {
+): ProfileReport | undefined {
   // The role may have changed its language.
   const past = baselines.filter((one) => profiles.some((now) => isOfNode(now) === isOfNode(one)))
   const revision = `r${beforeRevision}`

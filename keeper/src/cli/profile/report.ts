@@ -34,7 +34,7 @@ export const amountText = (kind: string, amount: number): string =>
 
 const FUNCTIONS_SHOWN = 20
 
-export interface Report {
+export interface ProfileReport {
   readonly summary: string
   /** The titles of the figures in `rows`. */
   readonly head: readonly string[]
@@ -45,12 +45,12 @@ export interface Report {
 }
 
 /** The part of a report that depends on the kind of profile. */
-type Measure = Omit<Report, 'head' | 'rows'> & { readonly format: (amount: number) => string }
+type Measure = Omit<ProfileReport, 'head' | 'rows'> & { readonly format: (amount: number) => string }
 
 // Only mutex and goroutine profiles have a `kind`.
 const measureOf = (all: AddedProfile): Measure => (all.kind ? waiting : all.heap ? memory : time)(all)
 
-export function reportOf(all: AddedProfile): Report {
+export function reportOf(all: AddedProfile): ProfileReport {
   const { format, summary, json, empty, notes } = measureOf(all)
   const found = rankFunctions(outsideRuntime(all))
   const ranked = found.filter(({ cost, self }) => cost + self > 0).slice(0, FUNCTIONS_SHOWN)
@@ -155,7 +155,7 @@ function waiting(all: AddedProfile): Measure {
 }
 
 /** `title` says what `past` is, as `before r43`. `revision` is set if the user named one. */
-export function changeReport(now: AddedProfile, past: AddedProfile, title: string, revision?: string): Report {
+export function changeReport(now: AddedProfile, past: AddedProfile, title: string, revision?: string): ProfileReport {
   const [scaled, later] = comparable(outsideRuntime(past), outsideRuntime(now))
   const found = rankGrowth([scaled, later])
   const ranked = found.filter(({ cost, before }) => cost + before.cost > 0).slice(0, FUNCTIONS_SHOWN)

@@ -17,7 +17,7 @@ export interface Act {
 }
 
 /** By site: the paths of the target's processes. */
-export type Counts = ReadonlyMap<Site, readonly string[] | KeeperError>
+export type TargetsBySite = ReadonlyMap<Site, readonly string[] | KeeperError>
 
 /** Rethrows any error but that for a target which the site lacks. */
 function unlessAbsent(thrown: unknown): [] {
@@ -25,11 +25,18 @@ function unlessAbsent(thrown: unknown): [] {
   return []
 }
 
-export const countAtEach = (several: Several, dryRun: (context: SiteClient) => Promise<string[]>): Promise<Counts> =>
-  several.askEach((context) => dryRun(context).catch(unlessAbsent))
+export const countAtEach = (
+  several: Several,
+  dryRun: (context: SiteClient) => Promise<string[]>,
+): Promise<TargetsBySite> => several.askEach((context) => dryRun(context).catch(unlessAbsent))
 
 /** Asks once for all sites, if they have more than one process together. */
-export async function confirmCounts(verb: string, target: string, counts: Counts, yes?: boolean): Promise<boolean> {
+export async function confirmCounts(
+  verb: string,
+  target: string,
+  counts: TargetsBySite,
+  yes?: boolean,
+): Promise<boolean> {
   const total = [...counts.values()].reduce((sum, one) => sum + (one instanceof KeeperError ? 0 : one.length), 0)
   const each = [...counts].map(([{ name }, one]) => `${one instanceof KeeperError ? 'unknown' : one.length} at ${name}`)
   return total <= 1 || (await confirmed(`${verb} ${total} processes (${target}): ${each.join(', ')}?`, yes))
@@ -55,7 +62,11 @@ export function adviseLeftOut({ output, choice }: Several, adviceFor: (site: str
 }
 
 /** Acts at all sites at once, but not where the count has failed. Returns the worst exit code. */
-export async function actEverywhere(several: Several, { command, target, run }: Act, counts?: Counts): Promise<number> {
+export async function actEverywhere(
+  several: Several,
+  { command, target, run }: Act,
+  counts?: TargetsBySite,
+): Promise<number> {
   const done = new Set<Site>()
   const lacking = new Set<Site>()
   const siteOption = ` --site ${several.nameOf()}${several.output.siteOption}`

@@ -2,8 +2,8 @@
 
 import type { Command } from 'commander'
 import { invalidArgument } from '../../base/errors.js'
-import { type Connection, type ConnectionOptions, connectionVariables } from '../../client/connection.js'
-import { type Choice, chooseSites, findSitesFile, noFileError } from '../../client/sites/choice.js'
+import { type ConnectionOptions, type ConnectionSettings, connectionVariables } from '../../client/connection.js'
+import { chooseSites, findSitesFile, noFileError, type SiteChoice } from '../../client/sites/choice.js'
 import type { Site } from '../../client/sites/file.js'
 import type { JoinContext } from '../../client/sites/joining.js'
 import { eventPrinter } from '../output/events.js'
@@ -17,7 +17,7 @@ const localCommands =
   /^(?:check|dev|types|schema|init|serve|completion|secret keygen|access init|agent .*|snapshot (?!save))/
 
 /** Undefined if the command takes its keepers from `--endpoints`. Rejects with E_INVALID_ARGUMENT. */
-export async function choiceOf(command: Command, prefersSites: boolean): Promise<Choice | undefined> {
+export async function choiceOf(command: Command, prefersSites: boolean): Promise<SiteChoice | undefined> {
   const { env, stdout, stderr } = ioOf(command)
   const root = rootOf(command)
   const isTyped = (option: string): boolean => root.getOptionValueSource(option) === 'cli'
@@ -33,7 +33,11 @@ export async function choiceOf(command: Command, prefersSites: boolean): Promise
 }
 
 /** Returns the site's options with its checked endpoints, and sets them as this process's variables. */
-export async function prepareJoin(site: Site, connection: Connection, around: JoinContext): Promise<ConnectionOptions> {
+export async function prepareJoin(
+  site: Site,
+  connection: ConnectionSettings,
+  around: JoinContext,
+): Promise<ConnectionOptions> {
   // It loads gRPC, which only a command that joins needs so early.
   const { checkedEndpoints } = await import('../../client/sites/joining.js')
   const options = { ...site.options, endpoints: (await checkedEndpoints(site, connection, around)).join(',') }

@@ -2,14 +2,14 @@
 
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../../client/client.js'
-import type { Choice } from '../../client/sites/choice.js'
+import type { SiteChoice } from '../../client/sites/choice.js'
 import type { Site } from '../../client/sites/file.js'
 import { requireOwnEndpoints, siteConnection } from '../../client/sites/link.js'
 import { UnconfirmedChange } from '../../client/sites/token-guard.js'
 import { confirmed } from '../input/confirm.js'
 
 /** It runs before the command, so that no timeout and no output interrupts a question. The command reports all errors. */
-export async function askForChanges(choice: Choice, isJoining: boolean): Promise<void> {
+export async function askForChanges(choice: SiteChoice, isJoining: boolean): Promise<void> {
   const check = async (site: Site): Promise<void> => {
     const connection = siteConnection(site, choice, new Map(), isJoining)
     if (!connection.refusalOf) return

@@ -11,7 +11,7 @@ import { counted } from '../output/counted.js'
 import type { Output } from '../output/output.js'
 import type { ConfigSection, Notice, PlanDescription } from '../output/plan-description.js'
 import { planComment } from '../output/plan-markdown.js'
-import { describePlan, type Plan, printPlan } from '../output/plan-view.js'
+import { describePlan, type PrintedPlan, printPlan } from '../output/plan-view.js'
 import { padded, widest } from '../output/width.js'
 import { Merger } from './merging.js'
 import { Recording } from './recording.js'
@@ -20,7 +20,7 @@ import { exitCodeAtSite, type Several, type SiteContext, worstOf } from './sever
 interface Printing {
   readonly dir: string
   /** By site. `planOne` fills it. */
-  readonly plans: ReadonlyMap<string, Plan>
+  readonly plans: ReadonlyMap<string, PrintedPlan>
   readonly skipped: readonly string[]
   readonly isComment: boolean
 }
@@ -69,7 +69,7 @@ export async function printPlans(
 }
 
 /** A hold at one site also keeps changes from the others. */
-function heldNotices(plans: readonly Plan[]): Notice[] {
+function heldNotices(plans: readonly PrintedPlan[]): Notice[] {
   const leftOut = new Set(plans.flatMap(({ summary }) => summary.leftOut))
   const names = new Set(plans.flatMap(({ configs }) => configs.map(({ name }) => plainName(name))))
   const waiting = [...names].filter((name) => leftOut.has(name))

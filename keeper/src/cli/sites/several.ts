@@ -3,7 +3,7 @@
 import { asKeeperError, ExitCode, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { isKeeperFailure } from '../../client/retry.js'
-import type { Choice } from '../../client/sites/choice.js'
+import type { SiteChoice } from '../../client/sites/choice.js'
 import type { Site } from '../../client/sites/file.js'
 import { type SiteClient, Sites } from '../../client/sites/sites.js'
 import { withOutput } from '../output/events.js'
@@ -26,7 +26,7 @@ export const worstOf = (codes: readonly number[]): number => Math.max(ExitCode.d
 export class Several extends Sites {
   readonly output: Output
 
-  constructor(choice: Choice, around: Omit<Context, 'client'>, whole?: Several) {
+  constructor(choice: SiteChoice, around: Omit<Context, 'client'>, whole?: Several) {
     super(choice, around, whole)
     this.output = around.output
   }

@@ -1,7 +1,7 @@
 /** The waves of one command: those of the file, with `--site`, `--skip` and `--watch`. */
 
 import { invalidArgument, type KeeperError } from '../../base/errors.js'
-import { type Choice, sitesNamed } from '../../client/sites/choice.js'
+import { type SiteChoice, sitesNamed } from '../../client/sites/choice.js'
 import { WATCH_FORM, type WavePlan, watchOf } from '../../client/sites/file.js'
 import type { WaveOptions } from '../input/waves.js'
 
@@ -9,7 +9,7 @@ export const noWaitError = (): KeeperError =>
   invalidArgument('--no-wait is for one site: each wave waits for the one before')
 
 /** Throws E_INVALID_ARGUMENT. */
-export function wavePlanOf({ file, sites }: Choice, options: WaveOptions): WavePlan {
+export function wavePlanOf({ file, sites }: SiteChoice, options: WaveOptions): WavePlan {
   const watchMs = options.watch === undefined ? file.watchMs : watchOf(options.watch)
   if (watchMs === undefined) throw invalidArgument(`--watch: expected ${WATCH_FORM}, got "${options.watch}"`)
   const skipped = (options.skip ?? []).flatMap((list) => sitesNamed('--skip', list, file)).map(({ name }) => name)

@@ -14,7 +14,7 @@ import type { Context } from '../types.js'
 import { exitCodeOfWait } from './change.js'
 import { interrupted } from './processes.js'
 
-export interface Action extends Omit<ActionWait, 'watched'> {
+export interface AwaitedAction extends Omit<ActionWait, 'watched'> {
   /** The target of the restart, or the drained host. */
   readonly target: string
   /** From the keepers' answer. It is 0 if they store no verdict. */
@@ -38,7 +38,7 @@ function printProcesses({ error, siteOption }: Output, heading: string, some: Vi
 }
 
 /** Resolves with the exit code. Rejects with E_TIMEOUT. */
-export async function waitForAction(context: Context, kind: Kind, action: Action): Promise<number> {
+export async function waitForAction(context: Context, kind: Kind, action: AwaitedAction): Promise<number> {
   const { output } = context
   const { target, revision, watchMs } = action
   const ps = `keeper ps${output.siteOption}`
@@ -64,7 +64,7 @@ export async function waitForAction(context: Context, kind: Kind, action: Action
 const namesOf = (some: Views): string => briefList(some.map(({ name }) => name))
 
 /** As `waitForAction`. It rejects with E_CONFLICT if the host is resumed, or if a process with data still runs there. */
-export async function waitForDrain(context: Context, action: Action): Promise<number> {
+export async function waitForDrain(context: Context, action: AwaitedAction): Promise<number> {
   const { client, namespace, output } = context
   const { target: host } = action
   const code = await waitForAction(context, 'drain', action)

@@ -2,7 +2,7 @@
 
 import type { PublishResult__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
-import type { Changed, Wait } from '../../client/following.js'
+import type { Changed, WaitGoal } from '../../client/following.js'
 import {
   awaitChange,
   isRoleFile,
@@ -29,21 +29,21 @@ import { asideLines, lackLines, resultLines, shareAdvice } from '../output/wait-
 export function waitForPublished(
   context: Context,
   { deltas, revision, rollouts, secret }: PublishResult__Output,
-  wait: Wait,
+  wait: WaitGoal,
 ): Promise<number> {
   const changed = { names: deltas.map(({ name }) => name), revision, hasRollout: rollouts.length > 0 }
   return (secret && !changed.hasRollout ? waitForSecret : waitForChange)(context, changed, wait)
 }
 
 /** Waits for the processes of the configs and role files that name a secret. The keeper lists only those that the client may read. */
-export async function waitForSecret(context: Context, { names, revision }: Changed, wait: Wait): Promise<number> {
+export async function waitForSecret(context: Context, { names, revision }: Changed, wait: WaitGoal): Promise<number> {
   if (names.length > 0) return await waitForChange(context, { names, revision }, wait)
   context.output.error('note · --wait has nothing to wait for: no config that you may read names the secret')
   return ExitCode.done
 }
 
 /** For a folder whose apply changed nothing. Returns the exit code. */
-export async function waitForUnchanged(context: Context, tree: SourceTree, wait: Wait): Promise<number> {
+export async function waitForUnchanged(context: Context, tree: SourceTree, wait: WaitGoal): Promise<number> {
   const failure = await awaitUnchanged(context, tree, {
     check: async (changed) => refusalOf(context.output, await selectionOf(context, changed, wait)),
     wait: async (changed) => (await waitAndPrint(context, { ...changed, isResultPrinted: true }, wait)) || undefined,
@@ -59,7 +59,7 @@ interface ShownChange extends Changed {
 }
 
 /** Returns the exit code. */
-export async function waitForChange(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
+export async function waitForChange(context: Context, changed: ShownChange, wait: WaitGoal): Promise<number> {
   const { output } = context
   const selection = await selectionOf(context, changed, wait)
   const refusal = refusalOf(output, selection)
@@ -78,7 +78,7 @@ function refusalOf(output: Output, selection: Selection | undefined): number | u
   return exitCodeOfWait.inconclusive
 }
 
-async function waitAndPrint(context: Context, changed: ShownChange, wait: Wait): Promise<number> {
+async function waitAndPrint(context: Context, changed: ShownChange, wait: WaitGoal): Promise<number> {
   const waited = await awaitChange(context, changed, wait)
   const { view } = waited
   print(context.output, changed, waited)

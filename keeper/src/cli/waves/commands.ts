@@ -17,7 +17,7 @@ import { atOnceNotes } from '../output/secret-change.js'
 import type { Several } from '../sites/several.js'
 import { strayOverlays } from '../sites/stray-overlays.js'
 import { noWaitError, wavePlanOf } from '../sites/wave-plan.js'
-import { Report } from './report.js'
+import { WaveReport } from './report.js'
 
 type RunOptions = WaitOptions & WaveOptions & Pick<ApplyOptions, 'reason' | 'dryRun' | 'onlyRevert'>
 
@@ -57,6 +57,6 @@ async function inWaves(several: Several, change: Revertible, options: RunOptions
   const { keep = false, dryRun = false, onlyRevert = false } = options
   const plan = { ...wavePlanOf(several.choice, options), wait, keep, dryRun, onlyRevert }
   several.output.progress(`checking at ${counted(plan.taken.length, 'site')}`)
-  const report = new Report(several, plan, change.subject)
+  const report = new WaveReport(several, plan, change.subject)
   return report.end(await runWaves(several, change, plan, (event) => report.show(event)))
 }

@@ -8,7 +8,7 @@ import { canGoBack } from '../../client/sites/history.js'
 import { summary } from '../../client/summary.js'
 import type { Checked } from '../../client/waves/change.js'
 import type { Check } from '../../client/waves/check.js'
-import type { Decision } from '../../client/waves/decision.js'
+import type { WavesDecision } from '../../client/waves/decision.js'
 import type { Reverted } from '../../client/waves/revert.js'
 import { resultOf, type Stop, type WaveSite, type WaveSiteEvent } from '../../client/waves/site.js'
 import type { RunPlan, RunState, WaveEvent, WaveOutcome } from '../../client/waves/types.js'
@@ -33,7 +33,7 @@ const stopText = ({ why, message, view }: Stop): string =>
 const checkedAt = ({ check }: RunState, { name }: WaveSite): Checked =>
   check.seen.find(({ site }) => site === name)?.checked as Checked
 
-export class Report {
+export class WaveReport {
   readonly #several: Several
   readonly #plan: RunPlan
   readonly #subject: string
@@ -200,7 +200,10 @@ export class Report {
     return worstOf([...errors.values()].map(exitCodeAtSite))
   }
 
-  #giveWay(run: RunState, { site, standing: { stage, set, parked } }: Extract<Decision, { to: 'give-way' }>): never {
+  #giveWay(
+    run: RunState,
+    { site, standing: { stage, set, parked } }: Extract<WavesDecision, { to: 'give-way' }>,
+  ): never {
     const { author = '', reason = '' } = set ?? parked ?? {}
     const what = `${run.id} of ${this.#subject} by ${author}${reason && ` (${oneLine(reason)})`}`
     const stages: Partial<Record<typeof stage, string>> = { parked: 'is parked', 'rolling-out': 'rolls out' }

@@ -16,11 +16,11 @@ import { ancestorsOf, isInSubtree, isWithin, parentOf } from '../../store/tree/t
 import { type Acl, type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Context } from '../context.js'
-import { type Finding, findingsOf, printWarnings } from './findings.js'
+import { findingsOf, type ImportFinding, printWarnings } from './findings.js'
 import type { Prefix } from './prefix.js'
 import { encodeZooKeeperSnapshot, type SnapshotContent } from './snapshot-file.js'
 import { downloadStore, loadStore } from './store-copy.js'
-import { Target } from './target.js'
+import { ZnodeTarget } from './target.js'
 
 export interface ExportOptions {
   /** Keeper's path, which includes the prefix. */
@@ -84,7 +84,7 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
 async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions): Promise<void> {
   const { client, output, signal } = context
   if ((await client.call('zookeeper', 'ListNodes', { root })).nodes.length === 0) throw missing(root)
-  await new Target(context, { root, excluded: [] }).close('export', '')
+  await new ZnodeTarget(context, { root, excluded: [] }).close('export', '')
   output.error(closureText(root, { purpose: 'export', source: '', excluded: [] }))
   const deadline = performance.now() + timeoutMs
   for (let polls = 0; ; polls++) {
@@ -124,7 +124,7 @@ const editableAcl = (node: Znode, parent: Znode): Acl =>
   })
 
 /** The nodes and sessions to export from `root`. Throws E_TREE_CLOSED if an import is unfinished, and E_NOT_FOUND. */
-export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
+export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: ImportFinding[] } {
   const { tree } = store
   const exported: string[] = []
   // The root, and the paths below it that a closure excludes. Each one that is still open gets a warning.

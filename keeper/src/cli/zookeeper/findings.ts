@@ -85,42 +85,42 @@ const meanings = {
   'bridged-process': { text: 'a process with the SDK; it is left out, so clients of ZooKeeper do not find it' },
 } as const satisfies Record<string, Meaning>
 
-export interface Finding extends Meaning {
+export interface ImportFinding extends Meaning {
   readonly kind: keyof typeof meanings
   readonly paths: readonly string[]
 }
 
 /** One finding for each kind that has paths, refusals first. */
-export const findingsOf = (found: Partial<Record<Finding['kind'], readonly string[]>>): Finding[] =>
-  (Object.keys(meanings) as Finding['kind'][]).flatMap((kind) => {
+export const findingsOf = (found: Partial<Record<ImportFinding['kind'], readonly string[]>>): ImportFinding[] =>
+  (Object.keys(meanings) as ImportFinding['kind'][]).flatMap((kind) => {
     const paths = found[kind] ?? []
     return paths.length > 0 ? [{ kind, ...meanings[kind], paths }] : []
   })
 
 /** A finding whose text begins with the facts of its case. */
-export const findingWith = (kind: Finding['kind'], path: string, facts: string): Finding => ({
+export const findingWith = (kind: ImportFinding['kind'], path: string, facts: string): ImportFinding => ({
   kind,
   paths: [path],
   text: `${facts}; ${meanings[kind].text}`,
 })
 
-const lineOf = ({ kind, paths, text }: Finding): string =>
+const lineOf = ({ kind, paths, text }: ImportFinding): string =>
   visible(kind === 'held' ? `${text} ${briefList(paths)}` : `${briefList(paths)}: ${text}`)
 
 /** One error for all refusals, with the code of the first. */
-export function refusalOf(findings: readonly Finding[]): KeeperError | undefined {
+export function refusalOf(findings: readonly ImportFinding[]): KeeperError | undefined {
   const refusals = findings.filter(({ refusal }) => refusal)
   return (
     refusals[0]?.refusal && new KeeperError(refusals[0].refusal, [...new Set(refusals.map(lineOf))].join('\n        '))
   )
 }
 
-export function printWarnings(output: Output, findings: readonly Finding[]): void {
+export function printWarnings(output: Output, findings: readonly ImportFinding[]): void {
   for (const finding of findings) output.error(`warning: ${lineOf(finding)}`)
 }
 
 /** Prints every path. */
-export function printAll(output: Output, findings: readonly Finding[]): void {
+export function printAll(output: Output, findings: readonly ImportFinding[]): void {
   for (const { text, refusal, paths } of findings) {
     output.line(`${refusal ? 'refused' : 'warning'} · ${text}`)
     for (const path of paths) output.line(`  ${visible(path)}`)

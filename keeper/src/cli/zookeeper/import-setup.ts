@@ -9,13 +9,13 @@ import type { Subtree } from '../../store/tree/types.js'
 import type { Context } from '../context.js'
 import type { SourceAddress } from '../import/source-address.js'
 import { parseDuration } from '../input/arguments.js'
-import { type Finding, findingsOf } from './findings.js'
+import { findingsOf, type ImportFinding } from './findings.js'
 import { isSameNode } from './plan.js'
 import type { Prefix } from './prefix.js'
 import { NodeError, type ZooKeeperReader } from './reader.js'
-import { Source } from './source.js'
+import { ZnodeSource } from './source.js'
 import { limitFindings, measureSource } from './source-limits.js'
-import { Target } from './target.js'
+import { ZnodeTarget } from './target.js'
 
 export interface TreeImportOptions {
   /** `user:password` for the source. */
@@ -48,11 +48,11 @@ export interface Setup {
   /** The record of an earlier import of this root, as it was before this command. */
   readonly before: TreeMove__Output | undefined
   /** The findings that do not depend on reading the source. */
-  readonly findings: readonly Finding[]
+  readonly findings: readonly ImportFinding[]
   /** Those about the limits of both sides. They refuse nothing. */
-  readonly limitFindings: readonly Finding[]
-  readonly source: Source
-  readonly target: Target
+  readonly limitFindings: readonly ImportFinding[]
+  readonly source: ZnodeSource
+  readonly target: ZnodeTarget
 }
 
 type Given = Pick<Setup, 'context' | 'options' | 'place' | 'prefix'>
@@ -68,7 +68,7 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
   const finishedPaths = finished.map((move) => move.root)
   const exported = below.filter(({ closedFor }) => closedFor === 'export').map((move) => move.root)
   const subtree = { root, excluded: [...new Set([...exclude, ...finishedPaths, ...exported])] }
-  const source = new Source(reader, prefix, subtree, context)
+  const source = new ZnodeSource(reader, prefix, subtree, context)
   const foreign = await movedFromElsewhere(context, source, finishedPaths)
   const isOtherSource = before?.source && !before.source.split(',').some((host) => place.hosts.includes(host))
   const findings = findingsOf({
@@ -94,7 +94,7 @@ export async function setUp(given: Given, root: string, reader: ZooKeeperReader)
     findings,
     limitFindings: limitFindings(root, measured, inspected),
     source,
-    target: new Target(context, subtree),
+    target: new ZnodeTarget(context, subtree),
   }
 }
 
@@ -107,7 +107,11 @@ async function inspect({ client }: Context, root: string, reader: ZooKeeperReade
 }
 
 /** The moved paths at which the source has another node than the one that Keeper has imported. */
-async function movedFromElsewhere({ client }: Context, source: Source, paths: readonly string[]): Promise<string[]> {
+async function movedFromElsewhere(
+  { client }: Context,
+  source: ZnodeSource,
+  paths: readonly string[],
+): Promise<string[]> {
   const foreign: string[] = []
   for (const path of paths) {
     const stat = await source.stat(path)

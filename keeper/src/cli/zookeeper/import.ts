@@ -11,18 +11,18 @@ import { ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
 import type { Context } from '../context.js'
 import { parseSourceAddress } from '../import/source-address.js'
 import { counted } from '../output/counted.js'
-import { type Finding, findingsOf, printAll, printWarnings, refusalOf } from './findings.js'
+import { findingsOf, type ImportFinding, printAll, printWarnings, refusalOf } from './findings.js'
 import { type Setup, setUp, type TreeImportOptions } from './import-setup.js'
-import { type Plan, planImport } from './plan.js'
+import { type ImportPlan, planImport } from './plan.js'
 import { Prefix } from './prefix.js'
 import { ZooKeeperReader } from './reader.js'
-import type { Copy, Source } from './source.js'
+import type { Copy, ZnodeSource } from './source.js'
 import { requestBytesOf } from './source-limits.js'
 import { abortMove } from './target.js'
 
 interface Outcome {
   readonly copy: Copy
-  readonly plan: Plan
+  readonly plan: ImportPlan
   readonly zxid: string
 }
 
@@ -56,7 +56,7 @@ function isLive(moves: readonly TreeMove__Output[], path: string): boolean {
   return !isExported && moves.some(covers)
 }
 
-async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
+async function planOf(setup: Setup, copy: Copy): Promise<ImportPlan> {
   const { subtree, options, inspected, before, source, target } = setup
   const { replace = false, force = false } = options
   return planImport(copy, await target.list(), {
@@ -72,7 +72,7 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
   })
 }
 
-async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
+async function checkedPlanOf(setup: Setup, copy: Copy): Promise<ImportPlan> {
   const plan = await planOf(setup, copy)
   const refusal = refusalOf([...setup.findings, ...plan.findings])
   if (refusal) throw refusal
@@ -85,9 +85,9 @@ async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
  */
 async function allFindings(
   { context, source, moved, findings, limitFindings }: Setup,
-  plan: Plan,
+  plan: ImportPlan,
   changed: string[],
-): Promise<Finding[]> {
+): Promise<ImportFinding[]> {
   const late: string[][] = []
   try {
     for (const { root, sourceZxid } of moved) late.push(await source.writtenAfter(root, Number(sourceZxid)))
@@ -183,7 +183,8 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   }
 }
 
-const zxidAbove = ({ zxid }: Source): number => (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
+const zxidAbove = ({ zxid }: ZnodeSource): number =>
+  (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
 
 /**
  * Waits until the source has no ephemeral nodes and stays unchanged for `limits.zkQuietMs`, then returns a copy.

@@ -7,7 +7,7 @@ import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
 import type { Stat } from '../../features/zookeeper/wire.js'
 import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
-import { type Finding, findingsOf } from './findings.js'
+import { findingsOf, type ImportFinding } from './findings.js'
 import { bytesOf, type Copy, createsOf, type SourceNode } from './source.js'
 
 export interface PlanOptions {
@@ -36,12 +36,12 @@ export interface PlannedNode extends SourceNode {
   readonly isCopied: boolean
 }
 
-export interface Plan {
+export interface ImportPlan {
   /** Parents first. */
   readonly writes: readonly PlannedNode[]
   /** Children first. */
   readonly deletes: readonly string[]
-  readonly findings: readonly Finding[]
+  readonly findings: readonly ImportFinding[]
   /** It repeats a finished move, and both sides have the same nodes. */
   readonly isRepeated: boolean
 }
@@ -49,7 +49,7 @@ export interface Plan {
 const pathsOf = (nodes: readonly { readonly path: string }[]): string[] => nodes.map(({ path }) => path)
 
 /** Plans the writes and deletes of an import. `listed` are Keeper's nodes at and below the root, parents first. */
-export function planImport(copy: Copy, listed: readonly Listed[], options: PlanOptions): Plan {
+export function planImport(copy: Copy, listed: readonly Listed[], options: PlanOptions): ImportPlan {
   const { subtree, force } = options
   const sourceNodes = new Map(copy.nodes.map((node) => [node.path, node]))
   const keeperNodes = new Map(listed.map((node) => [node.path, node]))

@@ -2,7 +2,7 @@ import { connect, type Socket } from 'node:net'
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { Frames, type JuteReader, JuteWriter, Op, type Stat } from '../../features/zookeeper/wire.js'
+import { FrameCutter, type JuteReader, JuteWriter, Op, type Stat } from '../../features/zookeeper/wire.js'
 
 const sessionTimeoutMs = 30_000
 const Xid = { ping: -2, auth: -4 } as const
@@ -113,7 +113,7 @@ export class ZooKeeperReader {
     this.server = server
     this.#socket = socket
     this.#state = 'connecting'
-    const frames = new Frames()
+    const frames = new FrameCutter()
     socket.setTimeout(limits.importTimeoutMs, () => socket.destroy(new Error('no answer in time')))
     socket.once('connect', () => {
       this.#state = 'greeted'

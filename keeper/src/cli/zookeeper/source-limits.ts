@@ -8,8 +8,8 @@ import type { InspectTreeResponse__Output as Inspected, MemberPort__Output as Po
 import { parseHostPort } from '../../base/address.js'
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
-import { Frames, type JuteReader, Op } from '../../features/zookeeper/wire.js'
-import { type Finding, findingWith } from './findings.js'
+import { FrameCutter, type JuteReader, Op } from '../../features/zookeeper/wire.js'
+import { findingWith, type ImportFinding } from './findings.js'
 import { connectRequest, request } from './reader.js'
 
 export interface SourceLimits {
@@ -58,7 +58,7 @@ async function probe(
   const signal = AbortSignal.timeout(limits.importTimeoutMs)
   const socket = connect({ ...parseHostPort(server), signal })
   const chunks: AsyncIterator<Buffer> = socket[Symbol.asyncIterator]()
-  const frames = new Frames()
+  const frames = new FrameCutter()
   /** Undefined once the server has closed the connection. */
   const next = async (): Promise<JuteReader | undefined> => {
     while (!frames.hasFrame(0, limits.zkFrameBytesMax)) {
@@ -96,11 +96,11 @@ async function probe(
 const seconds = (ms: number): string => `${ms / 1000}s`
 
 /** The limits that clients of `root` would find tighter on some keeper, and those that could not be compared. */
-export function limitFindings(root: string, source: SourceLimits | undefined, keepers: Keepers): Finding[] {
-  const unknown = (why: string): Finding => findingWith('limits-unknown', root, why)
+export function limitFindings(root: string, source: SourceLimits | undefined, keepers: Keepers): ImportFinding[] {
+  const unknown = (why: string): ImportFinding => findingWith('limits-unknown', root, why)
   const serving = withPort(keepers)
   const names = (ports: readonly Port[]): string => briefList(ports.map(({ member }) => member).sort())
-  const findings: Finding[] = []
+  const findings: ImportFinding[] = []
   const portless = keepers.ports.filter((port) => !serving.includes(port))
   if (portless.length > 0) findings.push(findingWith('no-port', root, `${names(portless)} would not serve it`))
   if (keepers.unreachable.length > 0) findings.push(unknown(`${briefList(keepers.unreachable)} did not answer`))

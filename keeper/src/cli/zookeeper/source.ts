@@ -49,7 +49,7 @@ export const isUnchanged = (before: Stat, now: Stat | undefined): boolean =>
   now?.mzxid === before.mzxid && now.aversion === before.aversion && createsOf(now) === createsOf(before)
 
 /** All paths that it takes and gives are Keeper's, so they begin with the prefix. */
-export class Source {
+export class ZnodeSource {
   readonly #reader: ZooKeeperReader
   readonly #prefix: Prefix
   readonly #subtree: Subtree

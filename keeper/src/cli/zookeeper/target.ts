@@ -10,10 +10,10 @@ import type { MovePurpose } from '../../model/records/tree-move.js'
 import { isInSubtree } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
 import type { Context } from '../context.js'
-import type { Plan, PlannedNode } from './plan.js'
+import type { ImportPlan, PlannedNode } from './plan.js'
 import { bytesOf } from './source.js'
 
-export class Target {
+export class ZnodeTarget {
   readonly #context: Context
   readonly #subtree: Subtree
   /** Identifies this command in each request that closes, writes or opens the subtree. */
@@ -54,7 +54,7 @@ export class Target {
   }
 
   /** Applies the deletes and writes, and raises the tree's zxid to `zxid`. */
-  async write({ deletes, ...plan }: Pick<Plan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
+  async write({ deletes, ...plan }: Pick<ImportPlan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
     // The root is always written, because a request must carry the zxid.
     const writes = plan.writes.filter(({ path, isCopied }) => !isCopied || path === this.#subtree.root)
     let done = 0
@@ -92,7 +92,7 @@ export async function abortMove(context: Context, root: string, source?: string)
     const command = source === undefined ? 'export' : 'import'
     throw new KeeperError('E_NOT_FOUND', `no ${command} has closed ${root}: keeper status lists the closed paths`)
   }
-  const target = new Target(context, move)
+  const target = new ZnodeTarget(context, move)
   // Closing again takes over the earlier command's closure. `partial` is true if an import has written nodes.
   const { partial } = await target.close(move.closedFor as MovePurpose, source ?? '')
   const imported = partial ? (await target.list()).filter(({ origin }) => origin === 'import') : []

@@ -15,9 +15,9 @@ import { seenOf } from './seen.js'
 import { lackingIn } from './working-tree.js'
 
 /** The fields of a header that say where the files come from. It has an author if the files are those of a commit. */
-export type Origin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
+export type FilesOrigin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
 
-export async function originOf(dir: string, notify: Notify): Promise<Origin> {
+export async function originOf(dir: string, notify: Notify): Promise<FilesOrigin> {
   const place = placeOf(dir)
   const nesting = await nestingOf(dir)
   if (!nesting) return { place, gitCommit: '' }

@@ -10,12 +10,12 @@ import { namesOf } from '../undoing.js'
 import type { SitesFile } from './file.js'
 import { type ChangeSet, isSameChange, secretSubject, sourceSubject, subjectOf } from './history.js'
 import { oldSecrets } from './old-secrets.js'
-import { type Reading, readSite } from './overview.js'
-import type { AnsweredSite, Overview, SourceState } from './overview-types.js'
+import { readSite, type SiteReading } from './overview.js'
+import type { AnsweredSite, SitesOverview, SourceState } from './overview-types.js'
 import type { SiteClient } from './sites.js'
 
 /** A list is undefined if the client may not read it. */
-export interface FullReading extends Reading {
+export interface FullReading extends SiteReading {
   readonly site: string
   readonly secrets: readonly SecretSummary__Output[] | undefined
   readonly tokens: readonly TokenView__Output[] | undefined
@@ -41,10 +41,10 @@ export interface Lack {
   readonly sites: readonly string[]
 }
 
-const setsOf = ({ history }: Reading): readonly ChangeSet[] => history?.sets ?? []
+const setsOf = ({ history }: SiteReading): readonly ChangeSet[] => history?.sets ?? []
 
 /** In the order in which to catch up. `all` are the sites that have a quorum. */
-export function lacksOf(file: SitesFile, overview: Overview, all: readonly FullReading[]): Lack[] {
+export function lacksOf(file: SitesFile, overview: SitesOverview, all: readonly FullReading[]): Lack[] {
   const found = all.map((own) => ({ site: own.site, ...namesLacked(file, overview, own, all) }))
   return (['secret', 'undo', 'source', 'token'] as const).flatMap((kind) => {
     // Each site may need its own value of a secret, and its own order of undos.
@@ -61,7 +61,7 @@ export function lacksOf(file: SitesFile, overview: Overview, all: readonly FullR
 /** A change that is still undecided is left to its waves. */
 function namesLacked(
   file: SitesFile,
-  { sites, changes }: Overview,
+  { sites, changes }: SitesOverview,
   own: FullReading,
   all: readonly FullReading[],
 ): Record<Lack['kind'], string[]> {
@@ -79,7 +79,7 @@ function namesLacked(
 /** The secrets that came in waves, or that a config of these sources names. */
 function missingSecrets(own: FullReading, all: readonly FullReading[], sources: readonly string[]): string[] {
   const isMissing = (name: string): boolean => own.secrets?.every((one) => one.name !== name) ?? false
-  const newestAt = (reading: Reading, name: string): ChangeSet | undefined =>
+  const newestAt = (reading: SiteReading, name: string): ChangeSet | undefined =>
     setsOf(reading).find(({ secret }) => secret?.name === name)
   return all.flatMap((other) => {
     const prefixes = other.status.sources.flatMap((one) => (sources.includes(one.source) ? one.prefixes : []))
@@ -95,8 +95,8 @@ function missingSecrets(own: FullReading, all: readonly FullReading[], sources: 
  * from its files. Otherwise the files are reverted, and a publish of the subject is enough.
  */
 function takenBackElsewhere(
-  own: Reading,
-  all: readonly Reading[],
+  own: SiteReading,
+  all: readonly SiteReading[],
   old: readonly string[],
 ): { undos: string[]; reverted: Set<string> } {
   const undos: string[] = []
@@ -106,7 +106,7 @@ function takenBackElsewhere(
     const subject = subjectOf(set)
     if (subject === undefined || set.undoneBy !== '') continue
     const names = set.secret ? [subject] : namesOf(set)
-    const twinAt = (other: Reading): ChangeSet | undefined =>
+    const twinAt = (other: SiteReading): ChangeSet | undefined =>
       setsOf(other).find((one) => (isWaveId(set.id) ? one.id === set.id : isSameChange(one, set)))
     const other = names.some((name) => replaced.has(name)) ? undefined : all.find((one) => twinAt(one)?.undoneBy)
     const drift = other?.status.sources.flatMap((source) => source.drift) ?? []

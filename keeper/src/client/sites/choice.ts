@@ -12,7 +12,7 @@ import { parseSitesFile, type Site, type SitesFile, unknownSite } from './file.j
 import { ALL_SITES } from './overview-types.js'
 import { TokenMemory } from './token-memory.js'
 
-export interface Choice {
+export interface SiteChoice {
   readonly file: SitesFile
   /** In the order of the file. */
   readonly sites: readonly Site[]
@@ -35,7 +35,7 @@ export async function chooseSites(
   text: string | undefined,
   env: NodeJS.ProcessEnv,
   notify: Notify,
-): Promise<Choice> {
+): Promise<SiteChoice> {
   const file = parseSitesFile(path, await readInput(path, limits.sitesFileBytesMax))
   const memory = new TokenMemory(env, notify)
   if (text === undefined || text === ALL_SITES) {

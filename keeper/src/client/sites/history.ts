@@ -10,7 +10,7 @@ import type { Stage } from './overview-types.js'
 
 export type ChangeSet = ChangeSetView__Output
 
-export interface History {
+export interface SiteHistory {
   /** Newest first. */
   readonly sets: readonly ChangeSet[]
   readonly parked: readonly PendingSet__Output[]
@@ -18,7 +18,7 @@ export interface History {
 }
 
 /** Rejects at a site without a quorum, so that an old answer never counts as evidence. */
-export async function readHistory({ client, namespace }: Asking, limit: number): Promise<History> {
+export async function readHistory({ client, namespace }: Asking, limit: number): Promise<SiteHistory> {
   // In this order, a change set that is approved meanwhile is in both lists, and never in neither.
   const { sets: parked } = await client.call('control', 'Pending', { namespace })
   const [{ sets }, { rollouts }] = await Promise.all([
@@ -59,7 +59,7 @@ export interface Standing {
   readonly movedMs: number
 }
 
-export function standingOf({ sets, parked: allParked, rollouts: allRollouts }: History, id: string): Standing {
+export function standingOf({ sets, parked: allParked, rollouts: allRollouts }: SiteHistory, id: string): Standing {
   const at = sets.findIndex((one) => one.id === id)
   const set = sets[at]
   if (!set) {

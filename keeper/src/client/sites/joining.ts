@@ -11,7 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { KeeperClient } from '../client.js'
-import type { Connection } from '../connection.js'
+import type { ConnectionSettings } from '../connection.js'
 import { isKeeperFailure } from '../retry.js'
 import type { ClientContext } from '../types.js'
 import type { Site } from './file.js'
@@ -30,7 +30,11 @@ export interface Joining {
 export type JoinContext = Joining & Pick<ClientContext, 'notify' | 'signal'>
 
 /** Rejects with E_WRONG_SITE, or with the first endpoint's error if none is known as the site's. */
-export async function checkedEndpoints(site: Site, connection: Connection, around: JoinContext): Promise<string[]> {
+export async function checkedEndpoints(
+  site: Site,
+  connection: ConnectionSettings,
+  around: JoinContext,
+): Promise<string[]> {
   const { notify, signal, waitMs } = around
   const deadline = performance.now() + waitMs
   for (let isFirst = true; ; isFirst = false) {
@@ -54,7 +58,11 @@ export async function checkedEndpoints(site: Site, connection: Connection, aroun
 const mayPass = (error: KeeperError): boolean => isKeeperFailure(error) || error.code === 'E_TOO_MANY'
 
 /** Asks all endpoints once. Returns the error of each that is not known as the site's. */
-async function doubtsOf(site: Site, connection: Connection, around: JoinContext): Promise<Map<string, KeeperError>> {
+async function doubtsOf(
+  site: Site,
+  connection: ConnectionSettings,
+  around: JoinContext,
+): Promise<Map<string, KeeperError>> {
   using client = new KeeperClient(connection.endpoints, connection)
   const doubts = new Map<string, KeeperError>()
   const check = async (endpoint: string): Promise<void> => {

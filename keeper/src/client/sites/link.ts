@@ -5,10 +5,10 @@ import { spokenDuration } from '../../base/duration-text.js'
 import { asKeeperError, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { tokenHash } from '../../model/records/access.js'
-import type { KeeperClient, Questions } from '../client.js'
-import { type Connection, connectionOf } from '../connection.js'
+import type { EndpointQuestions, KeeperClient } from '../client.js'
+import { type ConnectionSettings, connectionOf } from '../connection.js'
 import { isKeeperFailure } from '../retry.js'
-import type { Choice } from './choice.js'
+import type { SiteChoice } from './choice.js'
 import type { Site } from './file.js'
 import { TokenGuard } from './token-guard.js'
 
@@ -19,7 +19,12 @@ export type Claims = Map<string, string>
  * Throws E_INVALID_ARGUMENT if the site's token or certificates cannot be read. With `isJoining`, a new cluster at the
  * same addresses needs no confirmation, because nobody attends each host after a restore.
  */
-export function siteConnection(site: Site, choice: Choice, claims: Claims = new Map(), isJoining = false): Connection {
+export function siteConnection(
+  site: Site,
+  choice: SiteChoice,
+  claims: Claims = new Map(),
+  isJoining = false,
+): ConnectionSettings {
   const { file, env, memory } = choice
   const { name, options, tokenEnv } = site
   const unusable = (why: string): KeeperError =>
@@ -47,14 +52,14 @@ export function siteConnection(site: Site, choice: Choice, claims: Claims = new 
     const which = site.clusterId ? `but its clusterId is ${own}` : `and another of its endpoints to ${own}`
     if (clusterId !== (own ?? clusterId)) throw foreign(endpoint, clusterId, which)
   }
-  const clusterAt = async (endpoint: string, ask: Questions): Promise<string> => {
+  const clusterAt = async (endpoint: string, ask: EndpointQuestions): Promise<string> => {
     const { clusterId } = await ask.identity(endpoint)
     requireOwn(endpoint, clusterId)
     if (!token || (await guard?.recognizes(endpoint, clusterId, ask))) return clusterId
     if (!(await ask.identity(endpoint, tokenHash(token))).isTokenUnknown) return clusterId
     throw foreign(endpoint, clusterId, `which does not know the token of ${name}`)
   }
-  const admit = async (endpoint: string, ask: Questions): Promise<void> => {
+  const admit = async (endpoint: string, ask: EndpointQuestions): Promise<void> => {
     const clusterId = await clusterAt(endpoint, ask)
     // Another endpoint may have answered meanwhile.
     requireOwn(endpoint, clusterId)
@@ -74,7 +79,7 @@ export function within<Result>(ms: number, work: Promise<Result>): Promise<Resul
 }
 
 /** Asks all endpoints at once, so that a hung one delays nothing. The first that answers gets the calls. */
-export async function reach(client: KeeperClient, { endpoints }: Connection): Promise<void> {
+export async function reach(client: KeeperClient, { endpoints }: ConnectionSettings): Promise<void> {
   const answers = endpoints.map((endpoint) => client.identify(endpoint).then(() => endpoint))
   const first = new Promise<string>((resolve, reject) => {
     // A wrong cluster or certificate is an answer, but a keeper that is down leaves the word to the others.
@@ -87,7 +92,7 @@ export async function reach(client: KeeperClient, { endpoints }: Connection): Pr
 /** Rejects with E_WRONG_SITE if any endpoint that answers in time belongs to another cluster. */
 export async function requireOwnEndpoints(
   client: KeeperClient,
-  { endpoints }: Connection,
+  { endpoints }: ConnectionSettings,
   waitMs: number = limits.siteAnswerMs,
 ): Promise<void> {
   const check = (endpoint: string): Promise<void> =>

@@ -77,7 +77,7 @@ export interface SiteStage {
   readonly canGoBack: boolean
 }
 
-export interface Overview {
+export interface SitesOverview {
   /** The names of all chosen sites. One that has not answered yet has no row. */
   readonly names: readonly string[]
   readonly sites: readonly SiteRow[]

@@ -12,32 +12,35 @@ import type { DescribedProblem } from '../keeper-state.js'
 import { isSound, readProblems, readStatus } from '../keeper-state.js'
 import { isKeeperFailure } from '../retry.js'
 import type { Asking } from '../types.js'
-import type { Choice } from './choice.js'
+import type { SiteChoice } from './choice.js'
 import {
   type ChangeSet,
   canGoBack,
-  type History,
   isSameChange,
   readHistory,
+  type SiteHistory,
   sourceSubject,
   standingOf,
   subjectOf,
 } from './history.js'
 import { oldSecrets } from './old-secrets.js'
-import type { FailedSite, Overview, SiteRow, SiteStage, SourceState, Spread } from './overview-types.js'
+import type { FailedSite, SiteRow, SiteStage, SitesOverview, SourceState, Spread } from './overview-types.js'
 
-export interface Reading {
+export interface SiteReading {
   readonly status: StatusResponse__Output
   readonly members: MembersResponse__Output | undefined
   readonly problems: readonly DescribedProblem[]
   /** Undefined without a quorum. */
-  readonly history: History | undefined
+  readonly history: SiteHistory | undefined
 }
 
 /** By site. One that has not answered yet is missing. */
-export type Readings = ReadonlyMap<string, Reading | KeeperError>
+export type ReadingsBySite = ReadonlyMap<string, SiteReading | KeeperError>
 
-export async function readSite(context: Asking, changeSetsMax: number = limits.siteChangeSetsMax): Promise<Reading> {
+export async function readSite(
+  context: Asking,
+  changeSetsMax: number = limits.siteChangeSetsMax,
+): Promise<SiteReading> {
   const status = await readStatus(context)
   const [members, { problems }, history] = await Promise.all([
     membersIfKnown(context),
@@ -47,11 +50,11 @@ export async function readSite(context: Asking, changeSetsMax: number = limits.s
   return { status, members, problems, history }
 }
 
-type Chosen = Pick<Choice, 'file' | 'sites'>
+type Chosen = Pick<SiteChoice, 'file' | 'sites'>
 
-export function overviewOf(choice: Chosen, readings: Readings): Overview {
+export function overviewOf(choice: Chosen, readings: ReadingsBySite): SitesOverview {
   const names = choice.sites.map(({ name }) => name)
-  const answered = [...readings.values()].filter((one): one is Reading => !(one instanceof KeeperError))
+  const answered = [...readings.values()].filter((one): one is SiteReading => !(one instanceof KeeperError))
   const sites = names.flatMap((site) => {
     const reading = readings.get(site)
     return reading ? rowOf(site, reading, answered) : []
@@ -65,7 +68,7 @@ export const failureJson = (error: KeeperError): Omit<FailedSite, 'site'> => ({
   error: { code: error.code, message: error.message },
 })
 
-function rowOf(site: string, reading: Reading | KeeperError, all: readonly Reading[]): SiteRow {
+function rowOf(site: string, reading: SiteReading | KeeperError, all: readonly SiteReading[]): SiteRow {
   if (reading instanceof KeeperError) return { site, ...failureJson(reading) }
   const { status, members, problems } = reading
   const versions = versionGroups(members).flatMap(({ version }) => version || [])
@@ -84,10 +87,10 @@ function rowOf(site: string, reading: Reading | KeeperError, all: readonly Readi
 }
 
 /** The publishes of a source that are not undone, newest first. */
-const publishesOf = (source: string, { history }: Reading): ChangeSet[] =>
+const publishesOf = (source: string, { history }: SiteReading): ChangeSet[] =>
   history?.sets.filter((set) => subjectOf(set) === sourceSubject(source) && !set.undone) ?? []
 
-function sourceState(source: string, reading: Reading, all: readonly Reading[]): SourceState {
+function sourceState(source: string, reading: SiteReading, all: readonly SiteReading[]): SourceState {
   const record = recordOf(source, reading)
   const [set] = publishesOf(source, reading)
   const isRollingOut = set && reading.history && standingOf(reading.history, set.id).stage === 'rolling-out'
@@ -110,14 +113,14 @@ function sourceState(source: string, reading: Reading, all: readonly Reading[]):
   }
 }
 
-const recordOf = (source: string, { status }: Reading): SourceStatus__Output | undefined =>
+const recordOf = (source: string, { status }: SiteReading): SourceStatus__Output | undefined =>
   status.sources.find((one) => one.source === source)
 
 /** Empty for a publish that a release before 0.14.0 has stored. */
-const filesOf = (source: string, reading: Reading): string => recordOf(source, reading)?.filesDigest ?? ''
+const filesOf = (source: string, reading: SiteReading): string => recordOf(source, reading)?.filesDigest ?? ''
 
 /** True if most sites with the same last publish have other files, although no hold explains it. */
-function hasOwnFiles(source: string, reading: Reading, all: readonly Reading[]): boolean {
+function hasOwnFiles(source: string, reading: SiteReading, all: readonly SiteReading[]): boolean {
   const id = publishesOf(source, reading)[0]?.id
   const peers = all.filter(
     (one) =>
@@ -131,13 +134,13 @@ function hasOwnFiles(source: string, reading: Reading, all: readonly Reading[]):
 }
 
 /** True if `set` of the other site only reverts a change that is not live at this one. */
-function isNeedlessRevert({ history }: Reading, other: Reading, set: ChangeSet): boolean {
+function isNeedlessRevert({ history }: SiteReading, other: SiteReading, set: ChangeSet): boolean {
   const reverted = set.isRevert ? other.history?.sets.find(({ undoneBy }) => undoneBy === set.id) : undefined
   return reverted !== undefined && !history?.sets.some((own) => !own.undone && isSameChange(own, reverted))
 }
 
 /** A further attempt with the same commit is another change in waves, so there only the id counts. */
-const hasUndone = ({ history }: Reading, change: ChangeSet): boolean =>
+const hasUndone = ({ history }: SiteReading, change: ChangeSet): boolean =>
   history?.sets.some((own) => own.undone && (isWaveId(change.id) ? own.id === change.id : isSameChange(own, change))) ??
   false
 
@@ -154,10 +157,10 @@ function stateOf(record: SourceStatus__Output | undefined, { holds }: StatusResp
  */
 function laterPublishes(
   source: string,
-  own: Reading,
+  own: SiteReading,
   record: SourceStatus__Output | undefined,
-  other: Reading,
-  others: readonly Reading[],
+  other: SiteReading,
+  others: readonly SiteReading[],
 ): ChangeSet[] {
   const had = publishesOf(source, own)
   // A publish that only ends a hold leaves no change set, but it is in the source's record.
@@ -186,8 +189,8 @@ type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason
 /** For each source and secret, the newest change in waves that some site still has, unless that is over. */
 function changesOnTheirWay(
   choice: Chosen,
-  readings: Readings,
-  answered: readonly Reading[],
+  readings: ReadingsBySite,
+  answered: readonly SiteReading[],
   rows: readonly SiteRow[],
 ): Spread[] {
   const lagging = rows.flatMap((row) =>
@@ -221,13 +224,13 @@ function changesOnTheirWay(
   })
 }
 
-function lacksSecret(name: string, histories: readonly History[]): boolean {
+function lacksSecret(name: string, histories: readonly SiteHistory[]): boolean {
   const all = histories.map(({ sets }) => sets)
   return all.some((sets) => !sets.some(({ secret }) => secret?.name === name) || oldSecrets(sets, all).includes(name))
 }
 
 /** Where one change stands at each site. */
-export function spreadOf({ file, sites }: Chosen, readings: Readings, change: Described): Spread {
+export function spreadOf({ file, sites }: Chosen, readings: ReadingsBySite, change: Described): Spread {
   const stageAt = (site: string, wave: number): SiteStage => {
     const reading = readings.get(site)
     const history = reading instanceof KeeperError ? undefined : reading?.history

@@ -3,9 +3,9 @@
 import { setMaxListeners } from 'node:events'
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { KeeperClient } from '../client.js'
-import type { Connection } from '../connection.js'
+import type { ConnectionSettings } from '../connection.js'
 import type { ClientContext, Notify } from '../types.js'
-import { type Choice, isInService } from './choice.js'
+import { isInService, type SiteChoice } from './choice.js'
 import type { Site } from './file.js'
 import { type Claims, reach, siteConnection } from './link.js'
 import { ALL_SITES } from './overview-types.js'
@@ -14,11 +14,11 @@ import { ALL_SITES } from './overview-types.js'
 export interface SiteClient extends ClientContext {
   readonly site: Site
   readonly client: KeeperClient
-  readonly connection: Connection
+  readonly connection: ConnectionSettings
 }
 
 export class Sites {
-  readonly choice: Choice
+  readonly choice: SiteChoice
   readonly namespace: string
   readonly signal: AbortSignal
   readonly notify: Notify
@@ -26,7 +26,7 @@ export class Sites {
   readonly #clients: Set<KeeperClient>
 
   /** Its connections close with those of `whole`. */
-  constructor(choice: Choice, { namespace, signal, notify }: Omit<ClientContext, 'client'>, whole?: Sites) {
+  constructor(choice: SiteChoice, { namespace, signal, notify }: Omit<ClientContext, 'client'>, whole?: Sites) {
     this.#claims = whole ? whole.#claims : new Map()
     this.#clients = whole ? whole.#clients : new Set()
     this.choice = choice

@@ -9,8 +9,8 @@ import { readCredentialFile } from '@keeper/proto/wire'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { tokenHash } from '../../model/records/access.js'
-import type { Questions } from '../client.js'
-import type { Connection } from '../connection.js'
+import type { EndpointQuestions } from '../client.js'
+import type { ConnectionSettings } from '../connection.js'
 import type { Site } from './file.js'
 import type { Acceptance, TokenMemory } from './token-memory.js'
 
@@ -54,7 +54,13 @@ export class TokenGuard {
   /** All addresses of the site's entry. A first use or a confirmation covers them, also those that are down. */
   readonly #listed: readonly string[]
 
-  constructor(site: Site, { endpoints, tls }: Connection, token: string, memory: TokenMemory, followsRestore: boolean) {
+  constructor(
+    site: Site,
+    { endpoints, tls }: ConnectionSettings,
+    token: string,
+    memory: TokenMemory,
+    followsRestore: boolean,
+  ) {
     this.#followsRestore = followsRestore
     this.#name = site.name
     this.#token = token
@@ -70,7 +76,7 @@ export class TokenGuard {
   }
 
   /** Whether the token was accepted at this endpoint, by this cluster. A keeper that it knows may vouch for a new one. */
-  async recognizes(endpoint: string, clusterId: string, ask: Questions): Promise<boolean> {
+  async recognizes(endpoint: string, clusterId: string, ask: EndpointQuestions): Promise<boolean> {
     const known = this.#memory.read(this.#token)
     if (!known) return false
     const allowed = this.#allowed(known)

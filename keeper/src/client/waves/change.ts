@@ -3,7 +3,7 @@ import { WAVE_KEY_CHARS, type Wave } from '../../model/waves.js'
 import type { SiteClient } from '../sites/sites.js'
 
 /** What goes to the sites: a directory, or the value of a secret. */
-export interface Change {
+export interface WaveChange {
   /** The source or the secret, as `subjectOf` names it. */
   readonly subject: string
   /** The start of its id. It is the same in every run. */

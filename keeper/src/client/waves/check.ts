@@ -11,10 +11,10 @@ import { oldSecrets } from '../sites/old-secrets.js'
 import type { SiteClient, Sites } from '../sites/sites.js'
 import type { ClientEvent } from '../types.js'
 import { namesOf } from '../undoing.js'
-import type { Change, Checked } from './change.js'
-import { type Seen, stalledAt } from './decision.js'
+import type { Checked, WaveChange } from './change.js'
+import { type SiteSurvey, stalledAt } from './decision.js'
 
-export interface CheckedSite extends Seen {
+export interface CheckedSite extends SiteSurvey {
   /** Its keepers' label `site`. */
   readonly label: string | undefined
   readonly context: SiteClient
@@ -34,7 +34,7 @@ export interface Check {
 export async function checkEverywhere(
   all: Sites,
   sites: readonly Site[],
-  change: Change,
+  change: WaveChange,
   needsUndo: boolean,
   doubted: ReadonlyMap<string, readonly ChangeSet[]> = new Map(),
   leftOut: string[] = [],

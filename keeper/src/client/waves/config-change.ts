@@ -6,7 +6,7 @@ import type { SourceTree } from '../../compiler/types.js'
 import { applyAnswering, hasReverted } from '../applying.js'
 import { sourceSubject } from '../sites/history.js'
 import { sourceHeader } from '../stored-name.js'
-import { type Change, keyOf } from './change.js'
+import { keyOf, type WaveChange } from './change.js'
 import type { Revertible } from './revert.js'
 
 /** `common` is the header without the source and the holds to release, whose names differ between sites. */
@@ -18,7 +18,7 @@ export function directoryChange(
 ): Revertible {
   const { source } = options
   const files = tree.files.toSorted((a, b) => (a.path < b.path ? -1 : 1))
-  const check: Change['check'] = async (context, needsUndo, leftOut) => {
+  const check: WaveChange['check'] = async (context, needsUndo, leftOut) => {
     const around = { leavesOut: true, leftOut }
     const header = { ...common, ...(await sourceHeader(context, dir, options)) }
     const tried = await applyAnswering(context, { ...header, dryRun: true, wave: { needsUndo, ...around } }, tree, dir)

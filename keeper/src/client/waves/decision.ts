@@ -7,19 +7,19 @@ import { isHalted, isInProgress } from '../rollouts.js'
 import {
   type ChangeSet,
   canGoBack,
-  type History,
   hasFailed,
+  type SiteHistory,
   type Standing,
   standingOf,
   subjectOf,
 } from '../sites/history.js'
 import { namesOf } from '../undoing.js'
-import { type Change, type Checked, takeBackKey } from './change.js'
+import { type Checked, takeBackKey, type WaveChange } from './change.js'
 
 /** What a site has said before the first wave. */
-export interface Seen {
+export interface SiteSurvey {
   readonly site: string
-  readonly history: History
+  readonly history: SiteHistory
   /** The site's own time. */
   readonly nowMs: number
   readonly holds: readonly string[]
@@ -29,7 +29,7 @@ export interface Seen {
   readonly checked: Pick<Checked, 'isLive' | 'revision'> | undefined
 }
 
-export type Decision =
+export type WavesDecision =
   | { readonly to: 'go'; readonly id: string }
   /** An earlier run has found that the change fails at `site`, and has not ended its take-back. */
   | { readonly to: 'take-back'; readonly id: string; readonly site: string; readonly standing: Standing }
@@ -41,13 +41,13 @@ interface Rules {
   readonly keep: boolean
 }
 
-type Found = Seen & { readonly standing: Standing }
+type Found = SiteSurvey & { readonly standing: Standing }
 
-const foundAt = (all: readonly Seen[], id: string): Found[] =>
+const foundAt = (all: readonly SiteSurvey[], id: string): Found[] =>
   all.map((one) => ({ ...one, standing: standingOf(one.history, id) }))
 
 /** The highest attempt with this key that these histories know; 0 if there is none. */
-export function lastAttempt(key: string, histories: readonly History[]): number {
+export function lastAttempt(key: string, histories: readonly SiteHistory[]): number {
   const ids = histories.flatMap(({ sets, parked, rollouts }) => [
     ...[...sets, ...parked].map(({ id }) => id),
     ...rollouts.map(({ changeSet }) => changeSet),
@@ -56,10 +56,10 @@ export function lastAttempt(key: string, histories: readonly History[]): number 
 }
 
 export function decide(
-  { key, subject }: Pick<Change, 'key' | 'subject'>,
-  all: readonly Seen[],
+  { key, subject }: Pick<WaveChange, 'key' | 'subject'>,
+  all: readonly SiteSurvey[],
   rules: Rules,
-): Decision {
+): WavesDecision {
   const attempt = lastAttempt(
     key,
     all.map(({ history }) => history),
@@ -96,8 +96,8 @@ export const isKept = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
 
 /** The id of the newest other change in waves that is not done. */
 export function openChange(
-  { key, subject }: Pick<Change, 'key' | 'subject'>,
-  all: readonly Seen[],
+  { key, subject }: Pick<WaveChange, 'key' | 'subject'>,
+  all: readonly SiteSurvey[],
   watchMs: number,
 ): string | undefined {
   return newestIds(subject, all).find((id) => {
@@ -141,7 +141,7 @@ function isKnownFailure({ standing: { stage, set, later }, holds }: Found, id: s
 }
 
 /** The changes in waves that are parked, or are the newest of the subject, at some site. */
-function newestIds(subject: string, all: readonly Seen[]): string[] {
+function newestIds(subject: string, all: readonly SiteSurvey[]): string[] {
   const newest = all.flatMap(({ history: { sets, parked } }) => [
     ...parked.filter((one) => subjectOf(one) === subject),
     ...sets.filter((one) => subjectOf(one) === subject).slice(0, 1),
@@ -150,7 +150,10 @@ function newestIds(subject: string, all: readonly Seen[]): string[] {
 }
 
 /** The other changes whose rollout has halted or is paused at a site. They keep only their own roles from changing. */
-export function stalledAt({ key, subject }: Pick<Change, 'key' | 'subject'>, { sets, rollouts }: History): ChangeSet[] {
+export function stalledAt(
+  { key, subject }: Pick<WaveChange, 'key' | 'subject'>,
+  { sets, rollouts }: SiteHistory,
+): ChangeSet[] {
   const ids = rollouts.flatMap((one) =>
     one.state === 'paused' || (isInProgress(one) && isHalted(one.verdict)) ? one.changeSet : [],
   )
@@ -165,7 +168,12 @@ export function stalledAt({ key, subject }: Pick<Change, 'key' | 'subject'>, { s
 }
 
 /** Finds another change in waves whose command may still run. */
-function otherOnItsWay(subject: string, own: string, all: readonly Seen[], { watchMs }: Rules): Decision | undefined {
+function otherOnItsWay(
+  subject: string,
+  own: string,
+  all: readonly SiteSurvey[],
+  { watchMs }: Rules,
+): WavesDecision | undefined {
   for (const id of newestIds(subject, all).filter((one) => one !== own)) {
     if (all.some(({ stalled }) => stalled?.some((set) => set.id === id))) continue
     const found = foundAt(all, id)

@@ -1,7 +1,7 @@
 /** What a wave does at one site, by the site's last answer. No I/O. */
 
 import type { ChangeVerdict__Output } from '@keeper/proto'
-import type { Wait } from '../following.js'
+import type { WaitGoal } from '../following.js'
 import { isHalted } from '../rollouts.js'
 
 export interface Situation {
@@ -18,7 +18,7 @@ export interface Situation {
 
 export function moveAt(
   { verdict, isJudged, isRollingOut, isEarly, waitedMs, watchedMs }: Situation,
-  { timeoutMs, hasDefaultTimeout }: Pick<Wait, 'timeoutMs' | 'hasDefaultTimeout'>,
+  { timeoutMs, hasDefaultTimeout }: Pick<WaitGoal, 'timeoutMs' | 'hasDefaultTimeout'>,
   watchMs: number,
 ): 'pass' | 'wait' | 'stop' {
   const isLate = waitedMs > timeoutMs

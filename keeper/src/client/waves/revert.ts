@@ -3,13 +3,13 @@
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { attemptOf } from '../../model/waves.js'
 import { isInProgress } from '../rollouts.js'
-import { canGoBack, type History, standingOf, subjectOf } from '../sites/history.js'
+import { canGoBack, type SiteHistory, standingOf, subjectOf } from '../sites/history.js'
 import type { SiteClient } from '../sites/sites.js'
-import type { Change } from './change.js'
+import type { WaveChange } from './change.js'
 import type { Check } from './check.js'
 import { openChange } from './decision.js'
 
-export interface Revertible extends Change {
+export interface Revertible extends WaveChange {
   /** Publishes only what reverts a rollout, or the change in waves with this id. Resolves with false if nothing does. */
   revert?(context: SiteClient, id: string): Promise<boolean>
 }
@@ -27,7 +27,7 @@ export interface Reverted {
 export async function revertEverywhere(change: Revertible, { seen }: Check, watchMs: number): Promise<Reverted> {
   const wave = openChange(change, seen, watchMs)
   const { revert } = change
-  const isOther = ({ sets }: History, id: string): boolean =>
+  const isOther = ({ sets }: SiteHistory, id: string): boolean =>
     attemptOf(change.key, id) === 0 && sets.some((set) => set.id === id && subjectOf(set) === change.subject)
   const asked = seen.filter(
     ({ history }) =>

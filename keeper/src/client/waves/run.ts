@@ -6,9 +6,9 @@ import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import type { ChangeSet } from '../sites/history.js'
 import type { Sites } from '../sites/sites.js'
-import type { Change, Checked } from './change.js'
+import type { Checked, WaveChange } from './change.js'
 import { type Check, checkEverywhere } from './check.js'
-import { type Decision, decide, hasEnded, isKept } from './decision.js'
+import { decide, hasEnded, isKept, type WavesDecision } from './decision.js'
 import { earlierAt, failedAt } from './earlier.js'
 import { type Revertible, revertEverywhere } from './revert.js'
 import { asStop, failureIn, resultOf, Stop, WaveSite, type WaveTerms } from './site.js'
@@ -56,13 +56,13 @@ class Run implements RunState {
   readonly sites: readonly WaveSite[]
   readonly final: readonly WaveSite[]
   readonly #signal: AbortSignal
-  readonly #change: Change
+  readonly #change: WaveChange
   readonly #plan: RunPlan
   readonly #notify: (event: WaveEvent) => void
 
   constructor(
     signal: AbortSignal,
-    change: Change,
+    change: WaveChange,
     plan: RunPlan,
     check: Check,
     id: string,
@@ -86,7 +86,7 @@ class Run implements RunState {
   }
 
   /** Ends the take-back of an earlier run. */
-  endTakeBack({ site, standing }: Extract<Decision, { to: 'take-back' }>): Promise<WaveOutcome> {
+  endTakeBack({ site, standing }: Extract<WavesDecision, { to: 'take-back' }>): Promise<WaveOutcome> {
     const failed = this.sites.find(({ name }) => name === site) as WaveSite
     return this.#stop(new Stop(failed, 'failure', 'bad', failureIn(standing) ?? ''))
   }

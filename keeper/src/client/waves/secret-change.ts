@@ -4,7 +4,7 @@ import type { PutSecretResponse__Output } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { authorOf } from '../git/author.js'
 import { secretSubject } from '../sites/history.js'
-import { type Change, keyOf } from './change.js'
+import { keyOf, type WaveChange } from './change.js'
 
 export interface SecretValue {
   readonly name: string
@@ -18,9 +18,9 @@ export async function secretChange(
   secret: SecretValue,
   { reason, rollout = false }: { readonly reason: string; readonly rollout?: boolean },
   onPut: (site: string, answer: PutSecretResponse__Output) => void,
-): Promise<Change> {
+): Promise<WaveChange> {
   const author = await authorOf()
-  const check: Change['check'] = async ({ client, namespace, site }) => {
+  const check: WaveChange['check'] = async ({ client, namespace, site }) => {
     const plan = () => client.call('secrets', 'Plan', { ...secret, namespace, rollout })
     const { revision, isLive } = await plan()
     return {

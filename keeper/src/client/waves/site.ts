@@ -8,11 +8,18 @@ import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { isMajority } from '../../model/verdict/goal.js'
-import type { Changed, Wait } from '../following.js'
+import type { Changed, WaitGoal } from '../following.js'
 import { awaitRollout, viewNow } from '../following.js'
 import { isKeeperFailure, retryDelay } from '../retry.js'
 import { isInProgress } from '../rollouts.js'
-import { type ChangeSet, type History, hasFailed, readHistory, type Standing, standingOf } from '../sites/history.js'
+import {
+  type ChangeSet,
+  hasFailed,
+  readHistory,
+  type SiteHistory,
+  type Standing,
+  standingOf,
+} from '../sites/history.js'
 import { within } from '../sites/link.js'
 import type { SiteClient } from '../sites/sites.js'
 import { headline, summary } from '../summary.js'
@@ -88,13 +95,13 @@ export type WaveSiteEvent =
   | { readonly kind: 'stragglers'; readonly view: FollowView__Output | undefined }
   | { readonly kind: 'end-unrecorded'; readonly error: KeeperError }
 
-export const allProcesses: Wait = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
+export const allProcesses: WaitGoal = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
 
 /** The change sets that a look reads first. */
 const RECENT_SETS = 20
 
 export interface WaveTerms {
-  readonly wait: Wait
+  readonly wait: WaitGoal
   readonly watchMs: number
   /** A bad change stays at the sites that have it. */
   readonly keep: boolean
@@ -115,7 +122,7 @@ export class WaveSite {
   readonly id: string
   /** As of the last look. */
   standing: Standing
-  history: History
+  history: SiteHistory
   /** True if it has not answered since that look. */
   isSilent = false
   /** True once this run has sent the change there. */
@@ -139,7 +146,7 @@ export class WaveSite {
     context: SiteClient,
     wave: number,
     id: string,
-    history: History,
+    history: SiteHistory,
     isLive: boolean,
     notify: WaveSite['notify'],
   ) {
@@ -372,7 +379,7 @@ export class WaveSite {
     return found.secretUsers
   }
 
-  async #untilApproved({ hasDefaultTimeout, timeoutMs }: Wait, signal: AbortSignal): Promise<void> {
+  async #untilApproved({ hasDefaultTimeout, timeoutMs }: WaitGoal, signal: AbortSignal): Promise<void> {
     const { parked } = this.standing
     if (!parked) return
     this.notify({ kind: 'parked', parked })
@@ -385,7 +392,7 @@ export class WaveSite {
 }
 
 /** True while all these rollouts are well in their last step, and that has the wave's watch. */
-const isInLastWatch = (rollouts: History['rollouts'], watchMs: number): boolean =>
+const isInLastWatch = (rollouts: SiteHistory['rollouts'], watchMs: number): boolean =>
   watchMs > 0 &&
   rollouts.every((one) => one.step === one.steps && one.watchMs === watchMs && one.verdict?.cause === 'watching')
 

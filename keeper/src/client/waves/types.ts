@@ -1,7 +1,7 @@
 import type { KeeperError } from '../../base/errors.js'
 import type { WavePlan } from '../sites/file.js'
 import type { Check } from './check.js'
-import type { Decision } from './decision.js'
+import type { WavesDecision } from './decision.js'
 import type { Reverted } from './revert.js'
 import type { Stop, WaveSite, WaveSiteEvent, WaveTerms } from './site.js'
 
@@ -33,7 +33,11 @@ export type WaveOutcome =
   | { readonly state: 'only-reverted'; readonly check: Check; readonly errors: readonly KeeperError[] }
   /** `refused`: a site has failed the check. `checked`: a dry run. */
   | { readonly state: 'refused' | 'checked' | 'done' | 'interrupted'; readonly run: RunState }
-  | { readonly state: 'gave-way'; readonly run: RunState; readonly decision: Extract<Decision, { to: 'give-way' }> }
+  | {
+      readonly state: 'gave-way'
+      readonly run: RunState
+      readonly decision: Extract<WavesDecision, { to: 'give-way' }>
+    }
   | { readonly state: 'stopped'; readonly run: RunState; readonly stop: Stop }
   /** `open` has a reason for each site at which the take-back has not ended. */
   | { readonly state: 'taken-back'; readonly run: RunState; readonly open: readonly Stop['why'][] }

@@ -69,12 +69,16 @@ function defaultPointer(schema: Json, schemaPointer: string): string {
  * `file:line:column` of the value that the reference in `text` leads to, at `pointer` below it, for a process with
  * these labels. Undefined when the text has several references, or when there is no such value.
  */
-export type Origin = (text: string, pointer: string, labels: Readonly<Record<string, string>>) => string | undefined
+export type ReferenceOrigin = (
+  text: string,
+  pointer: string,
+  labels: Readonly<Record<string, string>>,
+) => string | undefined
 
 /** The most look-ups for one config, because each look-up parses files again. */
 const lookUpsMax = 50
 
-export function originsIn(results: ConfigResults): Origin {
+export function originsIn(results: ConfigResults): ReferenceOrigin {
   const known = new Map<string, string | undefined>()
   const source: ExplainSource = {
     config: (name) => results.get(name)?.result?.config,

@@ -11,7 +11,7 @@ import { withoutEnvRule } from '../spring/activation.js'
 import { siblingWarnings } from '../spring/siblings.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
-import type { ConfigContext } from './context.js'
+import type { TreeContext } from './context.js'
 import { withDoubtsSettled } from './doubts.js'
 import { type ConfigResult, outputOf, type TreeResult, treeResult } from './result.js'
 import { ConfigUnit, type SavedUnit } from './unit.js'
@@ -85,14 +85,14 @@ export class IncrementalCompiler {
     return treeResult(config ? [config, ...results] : results, withDoubtsSettled(found, this.#units, tree))
   }
 
-  #unknown(groups: readonly ConfigGroup[], context: ConfigContext): ConfigGroup[] {
+  #unknown(groups: readonly ConfigGroup[], context: TreeContext): ConfigGroup[] {
     return groups.filter((group) => {
       const known = this.#units.get(group.name)
       return known?.group !== group || !known.accepts(context)
     })
   }
 
-  #compileAll(groups: readonly ConfigGroup[], context: ConfigContext, saved: SavedUnits | undefined): void {
+  #compileAll(groups: readonly ConfigGroup[], context: TreeContext, saved: SavedUnits | undefined): void {
     const before = this.#units
     const fresh = new Map(this.#unknown(groups, context).map((group) => [group, restored(group, context, saved)]))
     const units = new Map<string, ConfigUnit>()
@@ -137,7 +137,7 @@ export class IncrementalCompiler {
   }
 }
 
-function restored(group: ConfigGroup, context: ConfigContext, saved: SavedUnits | undefined): ConfigUnit | undefined {
+function restored(group: ConfigGroup, context: TreeContext, saved: SavedUnits | undefined): ConfigUnit | undefined {
   const unit = saved?.get(group)
   return unit && ConfigUnit.restore(group, context, unit)
 }
@@ -153,7 +153,7 @@ function withLeftOutError(problem: Diagnostic, { formats }: Settings): Diagnosti
 
 interface ReadSettings {
   readonly bytes: Uint8Array | undefined
-  readonly context: ConfigContext
+  readonly context: TreeContext
   readonly diagnostics: readonly Diagnostic[]
   /** Undefined if the settings file is missing or has errors. */
   readonly config: ConfigResult | undefined

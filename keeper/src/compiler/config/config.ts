@@ -24,8 +24,8 @@ import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { doubt, type Finding, inFile } from '../text/finding.js'
 import { at, copy, type Json } from '../text/json.js'
 import type { CompiledConfig } from '../types.js'
-import { type Blame, blame, type Origin, originsIn } from './blame.js'
-import type { ConfigContext } from './context.js'
+import { type Blame, blame, originsIn, type ReferenceOrigin } from './blame.js'
+import type { TreeContext } from './context.js'
 import type { ConfigReader, ReadFile } from './read-config.js'
 import { bindRefs, type Referenced } from './references.js'
 import type { ConfigResult, ConfigWithBlobs } from './result.js'
@@ -34,7 +34,7 @@ import type { ConfigResult, ConfigWithBlobs } from './result.js'
  * Compiles one config: lays the overlays over the base, resolves the references, checks the values and hashes them. The
  * result has all errors, not only the first.
  */
-export function compileConfig(reader: ConfigReader, context: ConfigContext, referenced: Referenced): ConfigResult {
+export function compileConfig(reader: ConfigReader, context: TreeContext, referenced: Referenced): ConfigResult {
   const findings: Finding[] = [...reader.findings]
   const { refs, isBlocked } = bindRefs(reader, context, referenced, findings)
   const variants =
@@ -61,18 +61,18 @@ class Variants {
   readonly overlays: readonly ConfigOverlay[]
   readonly #reader: ConfigReader
   readonly #base: ReadFile
-  readonly #context: ConfigContext
+  readonly #context: TreeContext
   readonly #refs: BoundRefs
-  readonly #originOf: Origin
+  readonly #originOf: ReferenceOrigin
   readonly #findings: Finding[]
   readonly #blame: Blame
 
   constructor(
     reader: ConfigReader,
     base: ReadFile,
-    context: ConfigContext,
+    context: TreeContext,
     refs: BoundRefs,
-    originOf: Origin,
+    originOf: ReferenceOrigin,
     findings: Finding[],
   ) {
     this.#reader = reader

@@ -2,7 +2,7 @@ import type { SchemaCompiler } from '../schema/schema.js'
 import type { Settings } from '../source/settings.js'
 
 /** What the configs of a tree have in common. */
-export interface ConfigContext {
+export interface TreeContext {
   readonly settings: Settings
   /** Labels that every process of this keeper has. */
   readonly labels: Readonly<Record<string, string>>

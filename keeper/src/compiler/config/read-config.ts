@@ -21,7 +21,7 @@ import { anchorIn } from '../spring/value-tree.js'
 import { type Finding, type Issue, inFile } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
-import type { ConfigContext } from './context.js'
+import type { TreeContext } from './context.js'
 import { type FileKind, type ParsedFile, readFile } from './read-file.js'
 
 /** A file that parsed, with its value. */
@@ -60,7 +60,7 @@ export class ConfigReader {
   /** The labels in the conditions of all overlays, even of those that no process of this keeper can match. */
   readonly labels: ReadonlySet<string>
   readonly spring: SpringFacts | undefined
-  readonly #context: ConfigContext
+  readonly #context: TreeContext
   /** The overlays inside the base file. */
   readonly #profiles: ReadOverlay[] = []
   /** The conditions of the profiles that are no environment of the settings. */
@@ -69,7 +69,7 @@ export class ConfigReader {
   readonly #written: WrittenFile[] = []
 
   /** `hasPassed`: these files have compiled without a finding in their schema, so only references can change a value. */
-  constructor(group: ConfigGroup, context: ConfigContext, hasPassed = false) {
+  constructor(group: ConfigGroup, context: TreeContext, hasPassed = false) {
     this.group = group
     this.#context = context
     this.findings = groupProblems(group)

@@ -4,24 +4,24 @@ import { placeOfPlaceholder, type Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
 import { type RefTarget, refTarget } from '../refs/target.js'
 import { type Finding, type Issue, inFile } from '../text/finding.js'
-import type { ConfigContext } from './context.js'
+import type { TreeContext } from './context.js'
 import type { ConfigReader } from './read-config.js'
 import type { ConfigResults } from './result.js'
 
 /** Where a reference leads: `broken` when that config has errors, undefined when there is no such config. */
-export type Target = RefTarget | 'broken' | undefined
+export type ResolvedReference = RefTarget | 'broken' | undefined
 
 /** The inputs that a config takes from the configs that it references. */
 export interface Referenced {
   /** The target of each reference, in the order of the reader's `refs`. */
-  readonly targets: readonly Target[]
+  readonly targets: readonly ResolvedReference[]
   /** The reference cycle that contains the config, starting with the config itself. Empty if there is none. */
   readonly cycle: readonly string[]
   /** The results of all configs, used to find the file and line of a referenced value. */
   readonly results: ConfigResults
 }
 
-export function targetOf({ name, pointer }: Ref, results: ConfigResults): Target {
+export function targetOf({ name, pointer }: Ref, results: ConfigResults): ResolvedReference {
   const known = results.get(name)
   if (!known) return undefined
   return known.result?.config ? refTarget(known.result.config, known.result.blobs, pointer) : 'broken'
@@ -38,7 +38,7 @@ export interface Bound {
  */
 export function bindRefs(
   { group, overlays, refs: written }: ConfigReader,
-  context: ConfigContext,
+  context: TreeContext,
   { targets, cycle }: Referenced,
   findings: Finding[],
 ): Bound {
@@ -76,7 +76,7 @@ const cycleError = (cycle: readonly string[]) => ({
 const isShared = (name: string): boolean => name.startsWith('_shared/')
 
 /** Returns an error if some process may get the config `reader` but not the config `target` that it references. */
-function audienceError(reader: string, target: string, { settings, labels }: ConfigContext) {
+function audienceError(reader: string, target: string, { settings, labels }: TreeContext) {
   if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may refer to the access file' }
   // Every config may reference a shared file. So a shared file may reference only configs that every process may get.
   if (isShared(target)) return undefined

@@ -1,7 +1,7 @@
 import { rankOf } from '../overlays/overlays.js'
 import { type ConfigGroup, filesOf } from '../source/group.js'
 import { compileConfig } from './config.js'
-import type { ConfigContext } from './context.js'
+import type { TreeContext } from './context.js'
 import { ConfigReader, type WrittenRef } from './read-config.js'
 import { targetOf } from './references.js'
 import { type ConfigResult, type ConfigResults, type ConfigWithBlobs, withFiles, withoutFiles } from './result.js'
@@ -28,14 +28,14 @@ export class ConfigUnit {
   readonly refs: readonly WrittenRef[]
   /** Labels in the conditions of its own overlays. */
   readonly #labels: ReadonlySet<string>
-  #context: ConfigContext
+  #context: TreeContext
   /** Kept only until the first compile, because parsed values take more memory than their files. */
   #reader: ConfigReader | undefined
   #result: ConfigResult | undefined
   /** Cache key of the reference targets that the result was compiled with. */
   #targets = ''
 
-  private constructor(group: ConfigGroup, context: ConfigContext, read: ConfigReader | SavedUnit) {
+  private constructor(group: ConfigGroup, context: TreeContext, read: ConfigReader | SavedUnit) {
     this.group = group
     this.#context = context
     this.#reader = read instanceof ConfigReader ? read : undefined
@@ -45,12 +45,12 @@ export class ConfigUnit {
   }
 
   /** Parses the files of a config. */
-  static read(group: ConfigGroup, context: ConfigContext): ConfigUnit {
+  static read(group: ConfigGroup, context: TreeContext): ConfigUnit {
     return new ConfigUnit(group, context, new ConfigReader(group, context))
   }
 
   /** Rebuilds a unit from the saved result of the same files. Returns undefined if its settings have changed since. */
-  static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit): ConfigUnit | undefined {
+  static restore(group: ConfigGroup, context: TreeContext, saved: SavedUnit): ConfigUnit | undefined {
     const unit = new ConfigUnit(group, context, saved)
     if (unit.#settingsKey(context) !== saved.settings) return undefined
     const files = new Map(filesOf(group).map(({ file }) => [file.path, file]))
@@ -83,7 +83,7 @@ export class ConfigUnit {
   }
 
   /** Adopts the new context if its settings for this config are unchanged. False if the config must be read again. */
-  accepts(context: ConfigContext): boolean {
+  accepts(context: TreeContext): boolean {
     if (context === this.#context) return true
     if (this.#settingsKey(context) !== this.#settingsKey(this.#context)) return false
     this.#context = context
@@ -111,7 +111,7 @@ export class ConfigUnit {
   }
 
   /** Cache key of the settings and keeper labels that affect this config. */
-  #settingsKey({ settings, labels }: ConfigContext): string {
+  #settingsKey({ settings, labels }: TreeContext): string {
     const hasEnv = this.#labels.has('env') || this.refs.length > 0
     return JSON.stringify([
       labels,

@@ -1,14 +1,14 @@
 import type { OnPlace } from '../text/finding.js'
 import { conflictAt } from './causes.js'
-import { header, type Line, linesOf, quotedValue } from './ini.js'
+import { header, type IniLine, linesOf, quotedValue } from './ini.js'
 import type { Parsed } from './json.js'
-import { type Span, TextTree } from './text-tree.js'
+import { type StatementSpan, TextTree } from './text-tree.js'
 
 /** A `key value` line. */
 interface Setting {
   readonly path: readonly string[]
   readonly value: string
-  readonly span: Span
+  readonly span: StatementSpan
 }
 
 /** As in sshd_config, an `=` may stand between a key and its value. */
@@ -75,12 +75,12 @@ function settingsOf(text: string, tree: TextTree): Setting[] {
   return settings
 }
 
-const isHost = ({ content }: Line): boolean => /^Host[\s=]/.test(content)
+const isHost = ({ content }: IniLine): boolean => /^Host[\s=]/.test(content)
 
-const isAboveIndented = (line: Line, next: Line | undefined): boolean =>
+const isAboveIndented = (line: IniLine, next: IniLine | undefined): boolean =>
   next !== undefined && next.indent > line.indent && !next.content.startsWith('[')
 
-function settingOf(line: Line, section: readonly string[], tree: TextTree): Setting | undefined {
+function settingOf(line: IniLine, section: readonly string[], tree: TextTree): Setting | undefined {
   const { content, offset } = line
   const [start = '', key] = keyAndGap.exec(content) ?? []
   const conflict = conflictAt(content, 0)

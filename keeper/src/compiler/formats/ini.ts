@@ -14,7 +14,7 @@ const mayBeDialect: ReadonlySet<string> = new Set(['ini/syntax', 'ini/indent', d
 const AS_TEXT = '; if that is right for its program, give the file the format text'
 
 /** A line without the white space around it. */
-export interface Line {
+export interface IniLine {
   readonly content: string
   readonly offset: number
   readonly indent: number
@@ -49,11 +49,11 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
 const isFaulty = ({ issues }: Parsed): boolean => issues.some((one) => isError(one) || one.rule === duplicateRule)
 
 /** A header, or a key's line, followed by the lines that continue it. */
-type Entry = [Line, ...Line[]]
+type Entry = [IniLine, ...IniLine[]]
 
-const hasContent = ({ content }: Line): boolean => content !== ''
+const hasContent = ({ content }: IniLine): boolean => content !== ''
 
-const secondLine = (entry: Entry): Line | undefined => entry.slice(1).find(hasContent)
+const secondLine = (entry: Entry): IniLine | undefined => entry.slice(1).find(hasContent)
 
 /**
  * True if an entry's indented second line may be meant as a key. A comma or backslash before it rules that out, and so
@@ -80,7 +80,7 @@ function read(entries: readonly Entry[], onPlace?: OnPlace): Parsed {
 }
 
 /** The lines that are no comments. */
-export function* linesOf(text: string): Generator<Line> {
+export function* linesOf(text: string): Generator<IniLine> {
   let start = 0
   for (const raw of withLineFeeds(text).split('\n')) {
     const indent = raw.length - raw.trimStart().length
@@ -116,7 +116,12 @@ export function header(content: string, offset: number, tree: TextTree, rule: st
   return path
 }
 
-function member({ content, offset }: Line, more: readonly Line[], section: readonly string[], tree: TextTree): void {
+function member(
+  { content, offset }: IniLine,
+  more: readonly IniLine[],
+  section: readonly string[],
+  tree: TextTree,
+): void {
   const separator = content.search(/[=:]/)
   const name = content.slice(0, Math.max(0, separator)).trim()
   if (separator < 0 || name === '') {
@@ -156,7 +161,7 @@ function misreadOf(value: string, after: string): string | undefined {
 }
 
 /** Joins the lines of a multi-line value. Returns undefined if the value has only one line. */
-function continued(start: string, valueAt: number, more: readonly Line[], tree: TextTree): WrittenValue | undefined {
+function continued(start: string, valueAt: number, more: readonly IniLine[], tree: TextTree): WrittenValue | undefined {
   const next = more.find(hasContent)
   if (!next) return undefined
   const first = uncommented(start)

@@ -12,7 +12,7 @@ import type { Parsed } from './json.js'
 import type { Format } from './parse.js'
 import { cannotHold } from './print.js'
 
-export interface Dialect {
+export interface SectionDialect {
   readonly name: string
   parse(text: string, onPlace?: OnPlace): Parsed
   readonly yes: string
@@ -31,7 +31,7 @@ export const INDENT = '    '
 
 const inQuotes = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
-export const ini: Dialect = {
+export const ini: SectionDialect = {
   name: 'INI',
   parse: parseIni,
   yes: 'true',
@@ -46,7 +46,7 @@ export const ini: Dialect = {
 }
 
 /** Redis and OpenSSH know only `yes` and `no`, and refuse a key without a value. */
-export const conf: Dialect = {
+export const conf: SectionDialect = {
   name: 'conf',
   parse: parseConf,
   yes: 'yes',
@@ -62,17 +62,17 @@ export const isBlock = (path: readonly string[]): boolean =>
   path.length === 2 && (path[0] === 'Host' || path[0]?.toLowerCase() === 'match')
 
 /** In OpenSSH the first value wins, so a block for all hosts must come last. */
-export const isForAllHosts = (dialect: Dialect, path: readonly string[]): boolean =>
+export const isForAllHosts = (dialect: SectionDialect, path: readonly string[]): boolean =>
   dialect.blockOf(path) !== undefined && /^(?:\*|all)$/i.test(path[1] ?? '')
 
-export const dialects: Readonly<Partial<Record<Format, Dialect>>> = { ini, conf }
+export const dialects: Readonly<Partial<Record<Format, SectionDialect>>> = { ini, conf }
 
 /** The text of a value that is no list or object. */
-export const textOf = (dialect: Dialect, value: Json): string =>
+export const textOf = (dialect: SectionDialect, value: Json): string =>
   typeof value === 'boolean' ? (value ? dialect.yes : dialect.no) : String(value ?? '')
 
 /** Prints an object. Throws E_INVALID_ARGUMENT for a key or a value that would be read otherwise. */
-export function printSections(dialect: Dialect, value: Json): string {
+export function printSections(dialect: SectionDialect, value: Json): string {
   const sections = [...sectionsOf(value as JsonObject, [])]
   const hasHosts = sections.some(({ path }) => path[0] === 'Host' && dialect.blockOf(path) !== undefined)
   if (hasHosts && sections.some(({ members }) => members.some(([key]) => key === 'Host')))
@@ -98,7 +98,7 @@ function* sectionsOf(object: JsonObject, path: readonly string[]): Generator<Sec
   for (const [key, value] of entries) if (isObject(value)) yield* sectionsOf(value, [...path, key])
 }
 
-function printSection(dialect: Dialect, { path, members }: Section): string {
+function printSection(dialect: SectionDialect, { path, members }: Section): string {
   const pointer = path.reduce<string>(child, '')
   const lines = members.flatMap(([key, value]) => linesOf(dialect, key, value, child(pointer, key)))
   if (path.length === 0) return lines.join('')
@@ -109,7 +109,7 @@ function printSection(dialect: Dialect, { path, members }: Section): string {
 }
 
 /** The line that begins the section at `path`. Throws E_INVALID_ARGUMENT if it would be read as another. */
-export function headerOf(dialect: Dialect, path: readonly string[], mayBeBlock: boolean): string {
+export function headerOf(dialect: SectionDialect, path: readonly string[], mayBeBlock: boolean): string {
   const header = (mayBeBlock ? dialect.blockOf(path) : undefined) ?? `[${path.join('.')}]`
   const sample = path.reduceRight<Json>((inner, name) => ({ [name]: inner }), { key: 'value' })
   if (isReadAs(dialect, `${header}\n${INDENT}key = value`, sample)) return header
@@ -117,7 +117,7 @@ export function headerOf(dialect: Dialect, path: readonly string[], mayBeBlock: 
 }
 
 /** The lines of a key: one for a text, and one for each item of a list. */
-function linesOf(dialect: Dialect, key: string, value: Json, pointer: string): string[] {
+function linesOf(dialect: SectionDialect, key: string, value: Json, pointer: string): string[] {
   const mark = isArray(value) ? dialect.itemMark : ''
   return (isArray(value) ? value : [value]).map((item) => {
     if (isArray(item) || isObject(item)) throw cannotHold(dialect.name, `the lists or objects in the list ${pointer}`)
@@ -129,5 +129,5 @@ function linesOf(dialect: Dialect, key: string, value: Json, pointer: string): s
   })
 }
 
-const isReadAs = ({ parse }: Dialect, text: string, wanted: Json): boolean =>
+const isReadAs = ({ parse }: SectionDialect, text: string, wanted: Json): boolean =>
   isDeepStrictEqual(parse(text).value, wanted)

@@ -9,7 +9,7 @@ type Mutable = Record<string, Json>
 export const duplicateRule = 'text/duplicate-key'
 
 /** The offsets of a statement's key and value, and of the character after its value as written. */
-export interface Span extends Place {
+export interface StatementSpan extends Place {
   readonly end: number
 }
 
@@ -59,7 +59,7 @@ export class TextTree {
   }
 
   /** Sets `text` at `path`. `misread` says why usual readers disagree on the value. */
-  put(path: readonly string[], text: string, { key, value, end }: Span, misread = curlyQuotes(text)): void {
+  put(path: readonly string[], text: string, { key, value, end }: StatementSpan, misread = curlyQuotes(text)): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     const known = Object.hasOwn(object, name) ? object[name] : text
@@ -80,7 +80,7 @@ export class TextTree {
   }
 
   /** Appends an item to the list at `path`. */
-  push(path: readonly string[], text: string, { key, value, end }: Span, misread?: string): void {
+  push(path: readonly string[], text: string, { key, value, end }: StatementSpan, misread?: string): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
     const known = Object.hasOwn(object, name) ? object[name] : undefined

@@ -16,7 +16,7 @@ export interface Literal {
 }
 
 /** What a literal is, if it is no text. */
-export interface Reading {
+export interface LiteralReading {
   readonly types: readonly string[]
   /** Undefined if readers disagree on it. */
   readonly value: Json | undefined
@@ -44,7 +44,7 @@ export const lacksSpaceAdvice = 'this is one text: quote it, unless a plain spac
 export const octalOf = (text: string): number | undefined =>
   /^[-+]?0+[1-7][0-7]{1,16}$/.test(text) ? Number.parseInt(text, 8) : undefined
 
-export function readingOf({ text, value, offset, origin, pointer }: Literal): Reading {
+export function readingOf({ text, value, offset, origin, pointer }: Literal): LiteralReading {
   const issue =
     (why: string, ...meant: Json[]) =>
     (): Issue => {

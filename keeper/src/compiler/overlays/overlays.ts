@@ -109,10 +109,10 @@ export function checkBase(value: Json, pointer = ''): Issue[] {
   })
 }
 
-export type Touch = 'set' | 'deleted' | 'untouched'
+export type OverlayEffect = 'set' | 'deleted' | 'untouched'
 
 /** What an overlay does to the value at `pointer`. */
-export function touches(patch: Json, pointer: string): Touch {
+export function touches(patch: Json, pointer: string): OverlayEffect {
   let value: Json | undefined = patch
   for (const step of steps(pointer)) {
     value = below(value, step)

@@ -11,7 +11,7 @@ import { decodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import { variantFor, within } from '../../model/audience.js'
+import { type Labels, variantFor, within } from '../../model/audience.js'
 import type { ConfigFile } from '../../model/records/config.js'
 import { roleOfFile } from '../../model/role.js'
 import { type LocatableText, locate } from '../formats/locate.js'
@@ -25,7 +25,6 @@ import type { CompiledConfig, CompiledVariant, CompileOutput, Diagnostic, Render
 import { rendered } from './rendered.js'
 import { renderTargetOf } from './targets.js'
 
-type Labels = Readonly<Record<string, string>>
 type Deploy = Partial<Program> & {
   readonly count?: number
   readonly place?: { readonly hosts?: Readonly<Record<string, unknown>> }

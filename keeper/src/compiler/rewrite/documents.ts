@@ -61,13 +61,13 @@ function without(document: Node, isGone: (property: Property, leaf: Node | undef
 /** A document that Keeper has chosen must count whatever profile the program is started with. */
 export const withoutCondition = (document: Node): Node => without(document, isCondition)
 
-export interface Merged {
+export interface MergedDocuments {
   readonly node: Node
   /** Gives the documents whose merge is `wanted`, or undefined if it finds none. */
   split(wanted: Node): Node[] | undefined
 }
 
-export function mergeNodes(documents: readonly Node[], options: MergeOptions): Merged {
+export function mergeNodes(documents: readonly Node[], options: MergeOptions): MergedDocuments {
   const [first] = documents
   if (first && documents.length === 1) return { node: first, split: (wanted) => [wanted] }
   const { value, anchorOf } = mergeDocuments(documents.map(plainOf), options)

@@ -1,14 +1,14 @@
-/** Edits a file of sections and statements. A `Writer` spells them for its format. */
+/** Edits a file of sections and statements. A `LineWriter` spells them for its format. */
 
 import { INDENT, isBlock } from '../formats/print-sections.js'
 import { child } from '../text/json.js'
 import type { KeyPath } from './line-formats.js'
 import { containerNode, type Node, nodeAt } from './node.js'
-import type { Outline, Section, Statement } from './outline-lines.js'
+import type { Outline, OutlineSection, Statement } from './outline-lines.js'
 import type { Splices } from './splices.js'
 
 /** Its paths begin at the top of a document. */
-export interface Writer {
+export interface LineWriter {
   /** Gives a statement the wanted value. False if one statement cannot hold that. */
   edit(old: Statement['node'], wanted: Node, path: KeyPath): boolean
   /** The lines for the value at `path`, in the section that has the first `depth` steps of that path. */
@@ -35,7 +35,7 @@ const isSameParent = (a: readonly string[], b: readonly string[]): boolean =>
 
 export class LineEditor {
   readonly #splices: Splices
-  readonly #writer: Writer
+  readonly #writer: LineWriter
   readonly #old: Node
   readonly #wanted: Node
   /** The pointers of the statements that stay. */
@@ -48,7 +48,7 @@ export class LineEditor {
   readonly #newSections: { readonly isBlock: boolean; readonly lines: string[] }[] = []
   #lastSectionAt: number | undefined
 
-  constructor(splices: Splices, writer: Writer, old: readonly Node[], wanted: readonly Node[]) {
+  constructor(splices: Splices, writer: LineWriter, old: readonly Node[], wanted: readonly Node[]) {
     const rootOf = (documents: readonly Node[]): Node =>
       containerNode(
         'map',
@@ -86,7 +86,7 @@ export class LineEditor {
     return wanted
   }
 
-  #section({ path, header, statements }: Section, nextHeader: number | undefined): void {
+  #section({ path, header, statements }: OutlineSection, nextHeader: number | undefined): void {
     const splices = this.#splices
     const depth = path.length - 1
     const homeAt = (offset: number, indent: string): Home => ({

@@ -1,7 +1,7 @@
 /** Edits the values of JSON and YAML, and those after an `=` of TOML. */
 
 import { cannotHold } from '../formats/print.js'
-import { containerNode, isSame, type Node, type Place, type Placed } from './node.js'
+import { containerNode, isSame, type Node, type NodePlace, type PlacedNode } from './node.js'
 import { mergedBy } from './outline-nested.js'
 import {
   afterColon,
@@ -20,11 +20,11 @@ const separator = /\s*,[ \t]*(?:(?:\/\/|#)[^\r\n]*)?\s*/y
 /** A text that a block scalar holds without an indicator of its indent, and without empty lines at its end. */
 const blockText = /^[^\s][^\p{C}\u2028\u2029]*(?:\n+[^\p{C}\u2028\u2029]+)*\n?$/u
 
-const writtenIn = ({ place }: Node): readonly Placed[] => (place?.written ?? []) as readonly Placed[]
+const writtenIn = ({ place }: Node): readonly PlacedNode[] => (place?.written ?? []) as readonly PlacedNode[]
 
 const looseLines = /(?:(?:[ \t]+#.*|[ \t]*)\r?\n)*/y
 
-function endsInBlock(node: Placed): boolean {
+function endsInBlock(node: PlacedNode): boolean {
   const last = writtenIn(node).at(-1)
   return last ? endsInBlock(last) : /^[|>]/.test(node.text ?? '')
 }
@@ -42,7 +42,7 @@ export class NestedEditor {
   }
 
   /** `isInline` is true between brackets. */
-  edit(old: Placed, wanted: Node, isInline: boolean): void {
+  edit(old: PlacedNode, wanted: Node, isInline: boolean): void {
     // Only YAML has parts that depend on others.
     if (old === wanted && this.#notation !== yaml) return
     const { anchor, alias } = old.place
@@ -62,7 +62,7 @@ export class NestedEditor {
   }
 
   /** Replaces the text of a scalar alone. False if its anchor or tag must go too. */
-  #scalar({ place: { start, end }, text = '' }: Placed, wanted: Node, isInline: boolean): boolean {
+  #scalar({ place: { start, end }, text = '' }: PlacedNode, wanted: Node, isInline: boolean): boolean {
     if (wanted.kind !== 'scalar' || start === end || text.length !== end - start) return false
     const indent = this.#notation === yaml ? /^[|>][+-]?(?:[ \t].*)?\r?\n(?:\r?\n)*( +)\S/.exec(text)?.[1] : undefined
     const { value } = wanted
@@ -72,7 +72,7 @@ export class NestedEditor {
   }
 
   /** An overlay's list is written anew, because its maps have their own order. */
-  #list(old: Placed, wanted: Node, isInline: boolean): boolean {
+  #list(old: PlacedNode, wanted: Node, isInline: boolean): boolean {
     if (wanted.place === old.place ? wanted.members.size !== old.members.size : !isSame(old, wanted)) return false
     for (const item of writtenIn(old))
       this.edit(item, wanted.members.get(item.place.name) ?? item, isInline || old.place.layout === 'inline')
@@ -80,12 +80,12 @@ export class NestedEditor {
   }
 
   /** False if the map must be written anew. */
-  #map(old: Placed, wanted: Node, isOuterInline: boolean): boolean {
+  #map(old: PlacedNode, wanted: Node, isOuterInline: boolean): boolean {
     const isInline = isOuterInline || old.place.layout === 'inline'
     const written = writtenIn(old)
     const given = new Map<string, Node>()
     const own = new Set<string>()
-    const gone = new Set<Placed>()
+    const gone = new Set<PlacedNode>()
     for (const member of written) {
       const { name, isMerge } = member.place
       const next = isMerge ? this.#merged(member) : wanted.members.get(name)
@@ -109,7 +109,7 @@ export class NestedEditor {
   }
 
   /** What the value of a `<<` gives after the edits above it. Undefined if one of its anchors is gone. */
-  #merged(node: Placed): Node | undefined {
+  #merged(node: PlacedNode): Node | undefined {
     const { alias } = node.place
     if (alias !== undefined) return this.#anchors.get(alias)
     if (node.kind !== 'list') return node
@@ -117,7 +117,11 @@ export class NestedEditor {
     return items.every(([, item]) => item) ? { ...node, members: new Map(items as [string, Node][]) } : undefined
   }
 
-  #changeBlock(written: readonly Placed[], gone: ReadonlySet<Placed>, added: readonly [string, Node][]): boolean {
+  #changeBlock(
+    written: readonly PlacedNode[],
+    gone: ReadonlySet<PlacedNode>,
+    added: readonly [string, Node][],
+  ): boolean {
     const splices = this.#splices
     let isAfterBlock = false
     for (const member of written) {
@@ -133,13 +137,13 @@ export class NestedEditor {
       const loose = isAfterBlock ? (splices.matchAt(looseLines, next)?.[0].length ?? 0) : 0
       splices.replace(splices.lineStart(place.from), next + loose, '')
     }
-    const { from, end } = (written.at(-1) as Placed).place
+    const { from, end } = (written.at(-1) as PlacedNode).place
     const indent = this.#columnOf(from)
     // Readers differ on whether such a block scalar ends with a line break, and a new line would decide that.
     if (
       added.length > 0 &&
       isAfterBlock &&
-      !gone.has(written.at(-1) as Placed) &&
+      !gone.has(written.at(-1) as PlacedNode) &&
       !splices.hasLastLineEnd &&
       end >= splices.text.trimEnd().length
     )
@@ -150,9 +154,9 @@ export class NestedEditor {
   }
 
   #changeInline(
-    map: Place,
-    written: readonly Placed[],
-    gone: ReadonlySet<Placed>,
+    map: NodePlace,
+    written: readonly PlacedNode[],
+    gone: ReadonlySet<PlacedNode>,
     added: readonly [string, Node][],
   ): void {
     const splices = this.#splices
@@ -165,7 +169,7 @@ export class NestedEditor {
       else splices.replace(from, after ? end + after : (written[index + 1]?.place.from ?? end), '')
     }
     if (added.length === 0) return
-    const { from, end } = (written.at(-1) as Placed).place
+    const { from, end } = (written.at(-1) as PlacedNode).place
     const line = splices.indentBefore(from)
     const indents = this.#indentsAt(from, map)
     const members = added.map(([name, node]) => printMember(this.#notation, name, node, indents))
@@ -176,7 +180,7 @@ export class NestedEditor {
     splices.insert(end + rest.length, gap + members.join(`,${gap}`) + comma)
   }
 
-  #replace({ place, kind, members }: Placed, wanted: Node, isInline: boolean): void {
+  #replace({ place, kind, members }: PlacedNode, wanted: Node, isInline: boolean): void {
     const { from, lead, start, end, layout } = place
     const isBracketed = isInline || this.#notation !== yaml || (layout === 'inline' && wanted.kind !== 'scalar')
     if (isBracketed || (lead === undefined && wanted.members.size === 0)) {
@@ -191,7 +195,7 @@ export class NestedEditor {
   }
 
   /** For JSON whose member at `from` has a line of its own. */
-  #indentsAt(from: number, map?: Place): Indents | undefined {
+  #indentsAt(from: number, map?: NodePlace): Indents | undefined {
     const line = this.#notation === json ? this.#splices.indentBefore(from) : undefined
     if (line === undefined) return undefined
     const outer = map && this.#splices.indentBefore(map.from)
@@ -203,7 +207,7 @@ export class NestedEditor {
   }
 
   /** Forgets the anchors in a text that goes. */
-  #forget(node: Placed): void {
+  #forget(node: PlacedNode): void {
     if (node.place.anchor) this.#anchors.delete(node.place.anchor)
     for (const member of writtenIn(node)) this.#forget(member)
   }

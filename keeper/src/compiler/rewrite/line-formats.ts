@@ -10,7 +10,7 @@ import {
   variableName,
   variableValue,
 } from '../formats/print.js'
-import { conf, type Dialect, INDENT, ini, textOf } from '../formats/print-sections.js'
+import { conf, INDENT, ini, type SectionDialect, textOf } from '../formats/print-sections.js'
 import { parseFlatProperties, parseProperties } from '../formats/properties.js'
 import { placeholdersIn } from '../refs/placeholders.js'
 import type { Json } from '../text/json.js'
@@ -23,7 +23,7 @@ export interface LineFormat {
   readonly name: string
   readonly parse: LineParser
   /** Set if the format has sections. */
-  readonly dialect?: Dialect
+  readonly dialect?: SectionDialect
   /** The usual text between a key and its value. */
   readonly gap: string
   /** The way out if a placeholder's text does not fit. */
@@ -71,7 +71,7 @@ const withFills = (model: Node | undefined, fills: readonly string[]): string =>
     .map((literal, index) => literal + (fills[index] ?? ''))
     .join('')
 
-function sectionsFormat(dialect: Dialect): LineFormat {
+function sectionsFormat(dialect: SectionDialect): LineFormat {
   const escaped = (text: string, quote: string, indent: string): string => {
     if (quote === '"') return text.replace(/["\\]/g, '\\$&')
     return quote === '' ? text.replace(/\n(?!\n)/g, `\n${indent}${INDENT}`) : text

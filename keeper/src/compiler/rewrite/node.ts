@@ -24,11 +24,11 @@ export interface Node {
   readonly indent?: string | undefined
   /** The written scalar that this one replaces or fills in. It lends its quotes. */
   readonly model?: Node | undefined
-  readonly place?: Place | undefined
+  readonly place?: NodePlace | undefined
 }
 
 /** Offsets in the text. */
-export interface Place {
+export interface NodePlace {
   /** The key or the index. */
   readonly name: string
   /** Where the key begins, or the item. */
@@ -46,7 +46,7 @@ export interface Place {
   readonly isMerge?: boolean | undefined
 }
 
-export type Placed = Node & { readonly place: Place }
+export type PlacedNode = Node & { readonly place: NodePlace }
 
 const none: ReadonlyMap<string, Node> = new Map()
 

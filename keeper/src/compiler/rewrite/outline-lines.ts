@@ -8,16 +8,16 @@ import { type TomlSpan, tomlSpans } from '../formats/toml-places.js'
 import { inDocument } from '../formats/yaml.js'
 import type { OnPlace } from '../text/finding.js'
 import { at, below, child, isArray, isObject, type Json, parent, steps } from '../text/json.js'
-import { containerNode, type Node, type Place, type Placed, scalarNode } from './node.js'
+import { containerNode, type Node, type NodePlace, type PlacedNode, scalarNode } from './node.js'
 
 /** A key with its value. A path begins with the index of its document. */
 export interface Statement {
   readonly path: readonly string[]
-  readonly node: Placed
+  readonly node: PlacedNode
 }
 
 /** A header with the statements below it. Several sections may have one path. */
-export interface Section {
+export interface OutlineSection {
   readonly path: readonly string[]
   /** An offset in the header's line. The top of a document has none. */
   readonly header?: number
@@ -27,7 +27,7 @@ export interface Section {
 export interface Outline {
   readonly documents: readonly Node[]
   /** Empty in JSON and YAML. */
-  readonly sections: readonly Section[]
+  readonly sections: readonly OutlineSection[]
 }
 
 export type LineParser = (text: string, onPlace?: OnPlace) => Parsed
@@ -60,7 +60,7 @@ export function statementsIn(parse: LineParser, text: string): { values: Json[];
 /** For .properties and .env, where each document is one section. */
 export function outlineFlat(parse: LineParser, text: string): Outline {
   const { values = [], statements = [] } = statementsIn(parse, text) ?? {}
-  const sections = values.map((_, index): Section => ({ path: [String(index)], statements: [] }))
+  const sections = values.map((_, index): OutlineSection => ({ path: [String(index)], statements: [] }))
   for (const statement of statements) sections[Number(statement.path[0])]?.statements.push(statement)
   return outlineOf(values, sections)
 }
@@ -68,7 +68,7 @@ export function outlineFlat(parse: LineParser, text: string): Outline {
 /** For INI and conf, where each line that belongs to no statement is a header. */
 export function outlineSections(parse: LineParser, text: string): Outline {
   const { values = [], statements = [] } = statementsIn(parse, text) ?? {}
-  let section: Section = { path: ['0'], statements: [] }
+  let section: OutlineSection = { path: ['0'], statements: [] }
   const sections = [section]
   const rest = /[^\r\n]*/y
   let next = 0
@@ -99,7 +99,7 @@ function pathOf(parse: LineParser, header: string): string[] {
 export function outlineToml(text: string): Outline {
   const { value: whole = {} } = parseToml(text)
   const spans = new Map<string, TomlSpan>()
-  const outline = (pointer: string, name: string, value: Json, outer: TomlSpan): Placed => {
+  const outline = (pointer: string, name: string, value: Json, outer: TomlSpan): PlacedNode => {
     // A table that a dotted key makes within braces has no text of its own.
     const place = { ...(spans.get(pointer) ?? outer), name }
     if (!isArray(value) && !isObject(value))
@@ -114,7 +114,7 @@ export function outlineToml(text: string): Outline {
       place: { ...place, layout: isPlain ? 'inline' : 'opaque', written },
     }
   }
-  const sections: Section[] = [{ path: ['0'], statements: [] }]
+  const sections: OutlineSection[] = [{ path: ['0'], statements: [] }]
   tomlSpans(text, {
     header: (pointer, header) => sections.push({ path: ['0', ...steps(pointer)], header, statements: [] }),
     value: (pointer, span) => spans.set(pointer, span),
@@ -130,14 +130,14 @@ export function outlineToml(text: string): Outline {
 }
 
 /** Makes the tables and lists that headers and keys imply. Their places serve only to tell them from an overlay's. */
-function outlineOf(values: readonly Json[], sections: readonly Section[]): Outline {
+function outlineOf(values: readonly Json[], sections: readonly OutlineSection[]): Outline {
   const root = new Map<string, Node>()
   const membersAt = (path: readonly string[], offset: number): Map<string, Node> => {
     let members = root
     let value: Json | undefined = values
     for (const name of path) {
       value = below(value, name)
-      const place: Place = { name, from: offset, start: offset, end: offset }
+      const place: NodePlace = { name, from: offset, start: offset, end: offset }
       const next = members.get(name) ?? { ...containerNode(isArray(value) ? 'list' : 'map', []), place }
       members.set(name, next)
       members = next.members as Map<string, Node>

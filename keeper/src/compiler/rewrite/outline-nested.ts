@@ -5,13 +5,13 @@ import type { CST, Pair, ParsedNode, YAMLMap, YAMLSeq } from 'yaml'
 import { int64Of, type Json } from '../text/json.js'
 import { jsonc, yaml } from '../text/libraries.js'
 import { withLineFeeds } from '../text/text.js'
-import { containerNode, type Node, type Placed, scalarNode } from './node.js'
+import { containerNode, type Node, type PlacedNode, scalarNode } from './node.js'
 
 const exact = (value: Json, literal: string): Json =>
   typeof value === 'number' ? (int64Of(literal, value) ?? value) : value
 
-export function outlineJson(text: string): Placed[] {
-  const outline = (node: JsonNode, name: string, from: number): Placed => {
+export function outlineJson(text: string): PlacedNode[] {
+  const outline = (node: JsonNode, name: string, from: number): PlacedNode => {
     const place = { name, from, start: node.offset, end: node.offset + node.length }
     if (node.type !== 'object' && node.type !== 'array') {
       const literal = text.slice(place.start, place.end)
@@ -32,7 +32,7 @@ export function outlineJson(text: string): Placed[] {
 }
 
 /** The documents that are not empty. */
-export function outlineYaml(source: string): Placed[] {
+export function outlineYaml(source: string): PlacedNode[] {
   const text = withLineFeeds(source)
   const options = { stringKeys: true, uniqueKeys: false, resolveKnownTags: false, keepSourceTokens: true }
   return yaml()
@@ -63,7 +63,7 @@ class YamlOutline {
     this.#text = text
   }
 
-  node(node: ParsedNode | null, { key, ...slot }: Slot): Placed {
+  node(node: ParsedNode | null, { key, ...slot }: Slot): PlacedNode {
     const { isAlias, isScalar } = yaml()
     if (!node) return { ...scalarNode(null), key, place: { ...slot, start: slot.from, end: slot.from } }
     const [start, valueEnd] = node.range
@@ -72,7 +72,7 @@ class YamlOutline {
     const place = { ...slot, start, end, anchor: node.anchor }
     if (isAlias(node))
       return { ...(this.#anchors.get(node.source) ?? scalarNode(null)), key, place: { ...place, alias: node.source } }
-    let built: Placed
+    let built: PlacedNode
     if (isScalar(node)) {
       const text = this.#text.slice(start, end)
       // The text begins after a tag, and means something else without it.
@@ -87,7 +87,7 @@ class YamlOutline {
     return built
   }
 
-  #collection(node: YAMLMap.Parsed | YAMLSeq.Parsed, place: Placed['place']): Placed {
+  #collection(node: YAMLMap.Parsed | YAMLSeq.Parsed, place: PlacedNode['place']): PlacedNode {
     const isMap = yaml().isMap(node)
     const dashes = node.srcToken?.type === 'block-seq' ? node.srcToken.items : []
     const written = isMap
@@ -119,7 +119,7 @@ class YamlOutline {
     return { ...containerNode(isMap ? 'map' : 'list', members), place: { ...place, end, layout, written } }
   }
 
-  #pair({ key, value, srcToken }: Pair<ParsedNode, ParsedNode | null>): Placed {
+  #pair({ key, value, srcToken }: Pair<ParsedNode, ParsedNode | null>): PlacedNode {
     const [from, end] = key.range
     const name = yaml().isScalar(key) ? String(key.value ?? '') : ''
     const colon = indicator(srcToken?.sep, 'map-value-ind')

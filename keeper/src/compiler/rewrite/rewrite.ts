@@ -8,7 +8,7 @@ import { mergeNodes, onlyDocuments, withoutCondition } from './documents.js'
 import { LineEditor } from './edit-lines.js'
 import { NestedEditor } from './edit-nested.js'
 import { lineFormats } from './line-formats.js'
-import { completed, type Node, nodeAt, nodeOf, overlaid, type Placed, plainOf } from './node.js'
+import { completed, type Node, nodeAt, nodeOf, overlaid, type PlacedNode, plainOf } from './node.js'
 import { type Outline, outlineFlat, outlineSections, outlineToml, statementsIn } from './outline-lines.js'
 import { outlineJson, outlineYaml } from './outline-nested.js'
 import { json, printBlock, printInline, yaml } from './print-nested.js'
@@ -114,7 +114,11 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
   if (format === 'toml') new LineEditor(splices, tomlWriter(splices), outline.documents, wanted).edit(outline)
   else
     for (const [index, node] of wanted.entries())
-      new NestedEditor(splices, format === 'yaml' ? yaml : json).edit(outline.documents[index] as Placed, node, false)
+      new NestedEditor(splices, format === 'yaml' ? yaml : json).edit(
+        outline.documents[index] as PlacedNode,
+        node,
+        false,
+      )
   const result = splices.result()
   if (!splices.needsProof) return result
   const read = parseUserConfig(format, result)

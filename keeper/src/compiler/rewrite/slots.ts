@@ -3,13 +3,13 @@
 import type { Json } from '../text/json.js'
 import { NestedEditor } from './edit-nested.js'
 import { lineFormats } from './line-formats.js'
-import { completed, counterpart, isTemplate, type Placed, scalarNode } from './node.js'
+import { completed, counterpart, isTemplate, type PlacedNode, scalarNode } from './node.js'
 import { json, toml, yaml } from './print-nested.js'
 import { baseOutlineOf, type SourceText } from './rewrite.js'
 import { Splices } from './splices.js'
 import { TextWriter } from './writers.js'
 
-export interface Slot extends Omit<Placed, 'kind' | 'members'> {
+export interface Slot extends Omit<PlacedNode, 'kind' | 'members'> {
   readonly path: readonly string[]
   /** True between brackets. */
   readonly isInline: boolean
@@ -20,12 +20,16 @@ export function slotsIn(source: SourceText): Slot[] | undefined {
   const { documents, sections } = baseOutlineOf(source)
   if (documents.length !== 1) return undefined
   const slots: Slot[] = []
-  const visit = ({ kind: _, members: _members, ...node }: Placed, path: readonly string[], isInline: boolean): void => {
+  const visit = (
+    { kind: _, members: _members, ...node }: PlacedNode,
+    path: readonly string[],
+    isInline: boolean,
+  ): void => {
     const { alias, written = [], layout } = node.place
     if (alias === undefined && isTemplate(node.value)) slots.push({ ...node, path, isInline })
-    for (const one of written as Placed[]) visit(one, [...path, one.place.name], isInline || layout !== 'block')
+    for (const one of written as PlacedNode[]) visit(one, [...path, one.place.name], isInline || layout !== 'block')
   }
-  if (sections.length === 0) visit(documents[0] as Placed, [], false)
+  if (sections.length === 0) visit(documents[0] as PlacedNode, [], false)
   for (const { path, node } of sections.flatMap(({ statements }) => statements)) visit(node, path.slice(1), true)
   return slots
 }

@@ -3,17 +3,17 @@
 import { cannotHold } from '../formats/print.js'
 import { headerOf, isForAllHosts } from '../formats/print-sections.js'
 import { child, type Json } from '../text/json.js'
-import type { Writer } from './edit-lines.js'
+import type { LineWriter } from './edit-lines.js'
 import { NestedEditor } from './edit-nested.js'
 import type { KeyPath, LineFormat } from './line-formats.js'
-import { isSame, isTemplate, type Node, type Placed, scalarNode } from './node.js'
+import { isSame, isTemplate, type Node, type PlacedNode, scalarNode } from './node.js'
 import { type Outline, statementsIn } from './outline-lines.js'
 import { printInline, toml } from './print-nested.js'
 import type { Splices } from './splices.js'
 
 const dotted = (path: KeyPath): string => path.map((name) => toml.key(String(name), scalarNode(null))).join('.')
 
-export const tomlWriter = (splices: Splices): Writer => ({
+export const tomlWriter = (splices: Splices): LineWriter => ({
   edit(old, wanted) {
     new NestedEditor(splices, toml).edit(old, wanted, true)
     return true
@@ -31,7 +31,7 @@ const gapOf = (node: Node | undefined): string | undefined =>
   node?.text && !node.key?.includes('\n') ? /(?<!\s)\s*(?:[=:]\s*)?$/.exec(node.key ?? '')?.[0] : undefined
 
 /** None of these formats has escapes for every text, so each statement is parsed again. A secret can then add no key. */
-export class TextWriter implements Writer {
+export class TextWriter implements LineWriter {
   readonly keepsEmptyMaps = false
   /** The texts that the edited file must have. */
   readonly texts: Json[] = []
@@ -46,7 +46,7 @@ export class TextWriter implements Writer {
     this.#gap = gapOf(first?.node) ?? format.gap
   }
 
-  edit(old: Placed, given: Node, path: KeyPath): boolean {
+  edit(old: PlacedNode, given: Node, path: KeyPath): boolean {
     const wanted = this.#joined(given, old) ?? given
     if (wanted.kind !== 'scalar') return false
     if (isSame(old, wanted) && (wanted.tail === undefined || (wanted.tail === old.tail && wanted.key === old.key))) {
@@ -88,7 +88,7 @@ export class TextWriter implements Writer {
   }
 
   /** A list of another format keeps the commas of the text that it replaces. */
-  #joined({ kind, members }: Node, { value }: Placed): Node | undefined {
+  #joined({ kind, members }: Node, { value }: PlacedNode): Node | undefined {
     const comma = kind === 'list' ? /, ?/.exec(String(value))?.[0] : undefined
     const items = comma === undefined ? [] : [...members.values()]
     const texts = items.map((item) =>

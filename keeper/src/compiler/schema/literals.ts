@@ -3,7 +3,7 @@
 import { limits } from '../../base/limits.js'
 import type { Parsed } from '../formats/json.js'
 import { inDocument } from '../formats/yaml.js'
-import { type Literal, type Reading, readingOf } from '../formats/yaml-ambiguities.js'
+import { type Literal, type LiteralReading, readingOf } from '../formats/yaml-ambiguities.js'
 import type { Issue } from '../text/finding.js'
 import { at, below, isArray, isObject, type Json, parent, steps } from '../text/json.js'
 import { typesOf } from './convert.js'
@@ -46,7 +46,7 @@ function decided(
   top: Json,
   pointer: string,
   literal: Literal,
-  { types, value }: Reading,
+  { types, value }: LiteralReading,
 ): Json | undefined {
   const wanted = schemasAt(root, top, pointer).flatMap(typesOf)
   const isText = wanted.includes('string')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { delay, systemClock } from '../../base/clock.js'
 import { FolderWatch } from './folder-watch.js'
-import { TreeReader } from './read-tree.js'
+import { DirectoryReader } from './read-tree.js'
 
 let dir: string
 const onEvent = vi.fn()
@@ -23,7 +23,7 @@ test('a change while the watch starts is in the reading, and a later one is an e
     writeFileSync(join(dir, 'early.yaml'), '')
     await folders.follow(path, real, id)
   }
-  const { tree } = await new TreeReader(dir, { follow, done() {} }).read()
+  const { tree } = await new DirectoryReader(dir, { follow, done() {} }).read()
   writeFileSync(join(dir, 'late.yaml'), '')
   expect(tree.files.map(({ path }) => path)).toEqual(['early.yaml'])
   await vi.waitFor(() => expect(onEvent).toHaveBeenCalledWith('rename', 'late.yaml'), 10_000)

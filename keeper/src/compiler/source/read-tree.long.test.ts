@@ -10,7 +10,7 @@ import { decodeText } from '../../base/codec.js'
 import { diagnosticsOf } from '../testing/effective.js'
 import { formatDiagnostic } from '../testing/tree.js'
 import type { SourceTree } from '../types.js'
-import { readTree, TreeReader } from './read-tree.js'
+import { DirectoryReader, readTree } from './read-tree.js'
 
 let home: string
 let dir: string
@@ -138,7 +138,7 @@ test.runIf(isPosix)('an unreadable file and an unreadable folder, as a user with
 
 test('the next reading opens only what changed', async () => {
   for (let at = 0; at < 100; at++) write(`push/r${at}.yaml`, 'a: 1')
-  const reader = new TreeReader(dir)
+  const reader = new DirectoryReader(dir)
   const first = await reader.read()
   expect(first.filesRead).toBe(101)
   write('push/r7.yaml', 'a: 2')
@@ -157,7 +157,7 @@ test('the next reading opens only what changed', async () => {
 })
 
 test('an update for a file that came or went looks at everything', async () => {
-  const reader = new TreeReader(dir)
+  const reader = new DirectoryReader(dir)
   await reader.read()
   write('push/new.yaml', 'a: 1')
   rmSync(join(dir, 'push/room.yaml'))

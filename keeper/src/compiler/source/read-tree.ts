@@ -30,7 +30,7 @@ const splitHint =
   'keep several directories, each below a first folder of its own, and apply each as a source (keeper apply DIR --source NAME)'
 
 /** The result of one read of the directory. */
-export interface Reading {
+export interface DirectoryReading {
   readonly tree: SourceTree
   /** Identity of the directory: changes when another one takes its place. */
   readonly root: string
@@ -55,11 +55,11 @@ export interface FolderFollower {
 }
 
 /** Reads the same directory again and again, and opens only the files whose size, inode or times changed. */
-export class TreeReader {
+export class DirectoryReader {
   readonly #dir: string
   readonly #follower: FolderFollower | undefined
   #known = new Map<string, CachedFile>()
-  #last: Reading | undefined
+  #last: DirectoryReading | undefined
   #hasLinks = false
   /** The newest read of the whole directory, finished or not. */
   #newest: Pick<TreeWalk, 'formats'> = { formats: noFormats }
@@ -75,7 +75,7 @@ export class TreeReader {
   }
 
   /** Reads the whole directory. */
-  async read(): Promise<Reading> {
+  async read(): Promise<DirectoryReading> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known, { follower: this.#follower })
     walk.formats = this.formats
     this.#newest = walk
@@ -100,7 +100,7 @@ export class TreeReader {
    * Reads only `paths`, if each is a known regular file that still exists, the tree has no symlinks, and the
    * settings name the same formats. Otherwise reads the whole directory.
    */
-  async update(paths: ReadonlySet<string>): Promise<Reading> {
+  async update(paths: ReadonlySet<string>): Promise<DirectoryReading> {
     if (this.#hasLinks || [...paths].some((path) => !this.#known.has(path))) return this.read()
     const walk = new TreeWalk(await realpath(this.#dir), this.#known)
     walk.formats = this.formats

@@ -21,7 +21,7 @@ import { decodeText } from '../../base/codec.js'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { SourceTree } from '../types.js'
-import { TreeReader } from './read-tree.js'
+import { DirectoryReader } from './read-tree.js'
 import { type TreeWatch, type WatchOptions, watchTree } from './watcher.js'
 
 let dir: string
@@ -307,8 +307,8 @@ test('a folder that was replaced is watched, also under CHOKIDAR_USEPOLLING', as
 
 test('a first reading that a change overtakes is not given', async () => {
   write('push/room.json', '[1]')
-  const { read } = TreeReader.prototype
-  vi.spyOn(TreeReader.prototype, 'read').mockImplementationOnce(async function (this: TreeReader) {
+  const { read } = DirectoryReader.prototype
+  vi.spyOn(DirectoryReader.prototype, 'read').mockImplementationOnce(async function (this: DirectoryReader) {
     const reading = await read.call(this)
     write('push/room.json', '[2]')
     return reading

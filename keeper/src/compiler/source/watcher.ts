@@ -7,7 +7,7 @@ import type { SourceTree } from '../types.js'
 import { FolderWatch } from './folder-watch.js'
 import { isGitBusy } from './git.js'
 import { nameOf, whyIgnored } from './naming.js'
-import { identityOf, type Reading, TreeReader } from './read-tree.js'
+import { DirectoryReader, type DirectoryReading, identityOf } from './read-tree.js'
 import { differences, UnfinishedFiles } from './unfinished.js'
 
 export interface WatchOptions {
@@ -71,7 +71,7 @@ class TreeWatcher implements TreeWatch {
   readonly #dir: string
   readonly #options: WatchOptions
   readonly #clock: Clock
-  readonly #reader: TreeReader
+  readonly #reader: DirectoryReader
   readonly #folders: FolderWatch
   readonly #unfinished = new UnfinishedFiles()
   /** Identity of the directory that is followed. */
@@ -86,7 +86,7 @@ class TreeWatcher implements TreeWatch {
   #cancelScan: CancelTimer = () => {}
   /** The tree of the newest reading or scan, settled or not. */
   #seen: SourceTree | undefined
-  #last: Reading | undefined
+  #last: DirectoryReading | undefined
   /** The message of the problem that was last reported. Undefined while the directory is healthy. */
   #problem: string | undefined
   #isClosed = false
@@ -101,7 +101,7 @@ class TreeWatcher implements TreeWatch {
       onEvent: (event, path) => this.#onEvent(event, path),
       onError: (error) => this.#onWatchError(error),
     })
-    this.#reader = new TreeReader(dir, options.pollMs ? undefined : this.#folders)
+    this.#reader = new DirectoryReader(dir, options.pollMs ? undefined : this.#folders)
     this.#work = Promise.resolve()
     void this.flush()
     this.#scheduleCheck()
@@ -204,7 +204,7 @@ class TreeWatcher implements TreeWatch {
     for (const resolve of flushes) resolve()
   }
 
-  async #read(paths: ReadonlySet<string>): Promise<Reading | undefined> {
+  async #read(paths: ReadonlySet<string>): Promise<DirectoryReading | undefined> {
     try {
       await this.#watchRoot()
       const isWhole = paths.has('') || paths.size === 0 || this.#problem !== undefined
@@ -254,7 +254,7 @@ class TreeWatcher implements TreeWatch {
     this.#options.onProblem(new KeeperError('E_UNAVAILABLE', message, {}, { cause: thrown }))
   }
 
-  #emit(reading: Reading): void {
+  #emit(reading: DirectoryReading): void {
     // After a problem, ignore an empty tree, because a directory that was just recreated is empty at first.
     if (this.#problem !== undefined && reading.tree.files.length === 0 && this.#last?.tree.files.length !== 0) return
     if (this.#problem !== undefined) this.#options.onBack?.()

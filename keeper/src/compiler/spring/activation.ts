@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/lists.js'
 import type { Issue } from '../text/finding.js'
-import { type Condition, profileRule, unlikeSpring } from './conditions.js'
+import { type ProfileCondition, profileRule, unlikeSpring } from './conditions.js'
 import { holds, namesIn } from './expression.js'
 import { indexPattern, itemsOf, type Property } from './keys.js'
 
@@ -11,7 +11,7 @@ export interface SpringDocument {
   readonly at: string
   /** Without those of the condition. */
   readonly properties: readonly Property[]
-  readonly condition?: Condition
+  readonly condition?: ProfileCondition
 }
 
 /** The rule id of doubts about processes without the label `env`. They are dropped where every process has it. */

@@ -6,7 +6,7 @@ import type { Doubt } from '../types.js'
 import { type Expression, parseExpression } from './expression.js'
 import type { Property } from './keys.js'
 
-export interface Condition {
+export interface ProfileCondition {
   /** The document counts if one of them holds. */
   readonly alternatives: readonly Expression[]
   /** It has the key `spring.profiles`, which only Spring Boot before 2.4 reads. */
@@ -32,7 +32,7 @@ export const isCondition = ({ field, value }: Property): boolean =>
   field.startsWith('spring.config.activate.') || (field === legacyField && value !== null)
 
 /** The condition that the properties state, or why no value of `env` can express it. */
-export function conditionOf(properties: readonly Property[]): Condition | Issue {
+export function conditionOf(properties: readonly Property[]): ProfileCondition | Issue {
   const alternatives: Expression[] = []
   for (const { name, field, value, anchor } of properties) {
     const refusal = (message: string): Issue => ({ rule: profileRule, anchor, message })

@@ -13,7 +13,7 @@ import { conditionOf, isCondition, orAsText, profileRule } from './conditions.js
 import { holds } from './expression.js'
 import { propertiesOf } from './keys.js'
 import { merged, withFirstPaths } from './merge.js'
-import { anchorIn, changes, newTable, patchOf, put, type Table } from './value-tree.js'
+import { anchorIn, changes, newTable, patchOf, put, type TableNode } from './value-tree.js'
 
 /** A value of a file, which several documents may have written. */
 export interface Anchored {
@@ -25,7 +25,7 @@ export interface Anchored {
 /** What one document changes for one profile. */
 export interface ProfileOverlay extends ListedOverlay {
   /** `value` with its places in the file. */
-  readonly tree: Table
+  readonly tree: TableNode
   /** The document is for this very profile, and no group has the profile. So its author means an environment. */
   readonly isEnvironment: boolean
   /** The indices of all documents that count for the profile, the weakest first. */
@@ -142,7 +142,11 @@ function readDocument(
 }
 
 /** Gives for each profile the patches that make its value of `base`, one for each document that takes part. */
-function* profilesOf(activation: Activation, base: Table, report: (issue: Issue) => void): Generator<ProfileOverlay> {
+function* profilesOf(
+  activation: Activation,
+  base: TableNode,
+  report: (issue: Issue) => void,
+): Generator<ProfileOverlay> {
   const members = new Set(activation.members)
   const plain = activation.documentsFor([])
   const common = new Set(plain)

@@ -7,7 +7,7 @@ import { isArray, isObject, type Json, keyProblem, withValue } from '../text/jso
 import type { SpringDocument } from './activation.js'
 import { orAsText, profileRule, unlikeSpring } from './conditions.js'
 import { byField, indexPattern, isIndexed, type Property, wordsOf } from './keys.js'
-import { deleted, isTable, newTable, nodeAt, put, type Table, type TreeNode } from './value-tree.js'
+import { deleted, isTable, newTable, nodeAt, put, type TableNode, type TreeNode } from './value-tree.js'
 
 /** Nests each property as the file first does, so that every profile has it at one path. */
 export function withFirstPaths(documents: readonly SpringDocument[]): SpringDocument[] {
@@ -27,7 +27,7 @@ export function withFirstPaths(documents: readonly SpringDocument[]): SpringDocu
 }
 
 /** Merges documents, the weakest first. `report` gets what one value cannot express. */
-export function merged(documents: readonly SpringDocument[], report: (issue: Issue) => void): Table {
+export function merged(documents: readonly SpringDocument[], report: (issue: Issue) => void): TableNode {
   const merger = new Merger(report)
   for (const { at, properties } of documents) for (const [field, own] of byField(properties)) merger.set(field, own, at)
   return merger.root

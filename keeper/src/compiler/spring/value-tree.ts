@@ -3,7 +3,7 @@
 import { isDelete } from '../overlays/overlays.js'
 import { child, type Json, steps } from '../text/json.js'
 
-export interface Source {
+export interface ValueOrigin {
   /** The JSON pointer of the document. */
   readonly at: string
   /** The JSON pointer of the value in the file. */
@@ -11,22 +11,22 @@ export interface Source {
 }
 
 /** A leaf may be `deleted`. */
-export type TreeNode = Table | (Source & { readonly value: Json })
+export type TreeNode = TableNode | (ValueOrigin & { readonly value: Json })
 
-export interface Table extends Source {
+export interface TableNode extends ValueOrigin {
   readonly members: Map<string, TreeNode>
 }
 
 export const deleted: Json = { $delete: true }
 
-export const newTable = ({ at, anchor }: Source): Table => ({ at, anchor, members: new Map() })
+export const newTable = ({ at, anchor }: ValueOrigin): TableNode => ({ at, anchor, members: new Map() })
 
-export const isTable = (node: TreeNode | undefined): node is Table => node !== undefined && 'members' in node
+export const isTable = (node: TreeNode | undefined): node is TableNode => node !== undefined && 'members' in node
 
 const isDeleted = (node: TreeNode): boolean => !isTable(node) && isDelete(node.value)
 
 /** Sets the node at `path`. Returns what gave way to it: a leaf above it, or the node that was there. */
-export function put(root: Table, path: readonly string[], node: TreeNode): TreeNode | undefined {
+export function put(root: TableNode, path: readonly string[], node: TreeNode): TreeNode | undefined {
   let table = root
   let displaced: TreeNode | undefined
   for (const [depth, key] of path.entries()) {
@@ -43,7 +43,7 @@ export function put(root: Table, path: readonly string[], node: TreeNode): TreeN
   return displaced
 }
 
-export const nodeAt = (root: Table, path: readonly string[]): TreeNode | undefined =>
+export const nodeAt = (root: TableNode, path: readonly string[]): TreeNode | undefined =>
   path.reduce<TreeNode | undefined>((node, key) => (isTable(node) ? node.members.get(key) : undefined), root)
 
 /** The tree as a merge patch, with its deletions. */
@@ -51,7 +51,7 @@ export const patchOf = (node: TreeNode): Json =>
   isTable(node) ? Object.fromEntries(Array.from(node.members, ([key, member]) => [key, patchOf(member)])) : node.value
 
 /** Where the file has the value at `pointer`. A missing value gets a pointer below its nearest table. */
-export function anchorIn(root: Table, pointer: string): string {
+export function anchorIn(root: TableNode, pointer: string): string {
   const path = steps(pointer)
   let node: TreeNode = root
   for (const [depth, key] of path.entries()) {
@@ -65,7 +65,7 @@ export function anchorIn(root: Table, pointer: string): string {
 /** The leaves of the merge patch that makes `after` of `before`. */
 export function* changes(
   before: TreeNode | undefined,
-  after: Table,
+  after: TableNode,
   above: readonly string[] = [],
 ): Generator<[path: readonly string[], node: TreeNode]> {
   const old = isTable(before) ? before.members : undefined

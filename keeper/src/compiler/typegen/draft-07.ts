@@ -1,11 +1,11 @@
 import { at, child, isArray, isObject, itemsOf, type Json, type JsonObject, steps } from '../text/json.js'
 
 /** How a schema is changed during the translation. */
-export interface Dialect {
+export interface SchemaDialect {
   /** Called last for each translated schema. `pointer` is its place in the source. */
   finish(schema: JsonObject, pointer: string): JsonObject
   /** How schemas below `keyword` are translated; undefined leaves the keyword out. */
-  below(keyword: string): Dialect | undefined
+  below(keyword: string): SchemaDialect | undefined
   /** A reference to `pointer` of the translated schema. */
   refer(pointer: string): string
 }
@@ -27,7 +27,7 @@ const droppedKeywords =
   /^(?:\$id|\$schema|\$anchor|\$dynamicAnchor|\$vocabulary|\$comment|minContains|maxContains|unevaluated\w+)$/
 
 /** Translates a schema of draft-07 or 2020-12 to draft-07. */
-export function toDraft07(root: JsonObject, dialect: Dialect): JsonObject {
+export function toDraft07(root: JsonObject, dialect: SchemaDialect): JsonObject {
   return new Translation(root).schema(root, '', dialect) as JsonObject
 }
 
@@ -40,7 +40,7 @@ class Translation {
     this.#anchors = anchorsIn(root)
   }
 
-  schema(source: Json, pointer: string, dialect: Dialect): Json {
+  schema(source: Json, pointer: string, dialect: SchemaDialect): Json {
     if (!isObject(source)) return source
     const { $ref, $dynamicRef, ...rest } = withDraft07Keywords(source)
     const out: Record<string, Json> = {}
@@ -56,7 +56,7 @@ class Translation {
     return Object.keys(out).length === 0 ? target : { ...out, allOf: [...itemsOf(out.allOf), target] }
   }
 
-  #keyword(keyword: string, value: Json, pointer: string, dialect: Dialect): Json {
+  #keyword(keyword: string, value: Json, pointer: string, dialect: SchemaDialect): Json {
     const each = (part: Json, step: string | number) => this.schema(part, child(pointer, step), dialect)
     if (singleSchemaKeywords.includes(keyword) || (keyword === 'items' && !isArray(value)))
       return this.schema(value, pointer, dialect)

@@ -1,6 +1,6 @@
 import { isArray, isObject, itemsOf, type JsonObject } from '../text/json.js'
 import { quantityPattern, units } from '../text/units.js'
-import { type Dialect, toDraft07 } from './draft-07.js'
+import { type SchemaDialect, toDraft07 } from './draft-07.js'
 
 /** The schemas of one config for editors, in draft-07. Each is a file of its own in the same folder. */
 export interface EditorSchemas {
@@ -64,14 +64,14 @@ const overlaysOf = (overlayUrl: string): JsonObject => ({
 })
 
 /** The dialect for a whole config. `root` is the pointer of its schema in the generated file. */
-const configDialect = (root: string): Dialect => ({
+const configDialect = (root: string): SchemaDialect => ({
   finish: (schema, pointer) => (pointer === '' ? schema : allowPlaceholders(schema)),
   // Inside `not` and `if`, a schema that accepts more would change the meaning.
   below: (keyword) => (keyword === 'not' || keyword === 'if' ? plainDialect(root) : configDialect(root)),
   refer: (pointer) => `#${root}${pointer}`,
 })
 
-const plainDialect = (root: string): Dialect => ({
+const plainDialect = (root: string): SchemaDialect => ({
   finish: (schema) => schema,
   below: () => plainDialect(root),
   refer: (pointer) => `#${root}${pointer}`,
@@ -81,7 +81,7 @@ const plainDialect = (root: string): Dialect => ({
 const wholeOnly = /^(?:required|minProperties|dependencies|if|then|else|not)$/
 
 /** The dialect for an overlay: objects are partial, arrays are whole. `whole` points to the schema for whole values. */
-const overlayDialect = (whole: string): Dialect => ({
+const overlayDialect = (whole: string): SchemaDialect => ({
   finish: (schema, pointer) => {
     const { oneOf, ...rest } = pointer === '' ? schema : allowPlaceholders(schema)
     // A partial object may fit several branches, so `oneOf` becomes `anyOf`.

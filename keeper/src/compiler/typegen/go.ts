@@ -18,7 +18,7 @@ import {
 } from './go-types.js'
 import { draftOf } from './infer.js'
 import { withInferredRequired } from './infer-required.js'
-import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.js'
+import { type GeneratedTypes, type ModuleSection, readConfigs } from './typed-configs.js'
 
 /**
  * A Go file with a struct for every config, from its schema or from the values of all its variants. Durations (`unit`
@@ -48,7 +48,7 @@ export function goOf(
   // Handles are named after all types, so that the types have the same names with and without them.
   const types = configs.flatMap(({ declared }) => declared.map(({ name }) => name))
   const handles = goHandles(sdkModule === undefined ? [] : configs, types, nameFor)
-  const sections = configs.map(({ name, typeName, declared }): Section => {
+  const sections = configs.map(({ name, typeName, declared }): ModuleSection => {
     const comment = `// ${typeName} is config ${JSON.stringify(name)}.`
     return {
       name,

@@ -15,7 +15,7 @@ export interface EarlierType {
   below(key: string): EarlierType | undefined
 }
 
-export interface Draft {
+export interface InferredSchema {
   readonly schema: JsonObject
   /** The pointers at which the earlier type was kept, although a new draft has a better one. `*` is any item. */
   readonly kept: readonly string[]
@@ -26,7 +26,7 @@ export function draftOf(
   { name, values, isText, written }: TypedConfig,
   purpose: Purpose,
   earlier?: EarlierType,
-): Draft {
+): InferredSchema {
   const drafter = new Drafter(written, isText, purpose)
   const top = {
     values,

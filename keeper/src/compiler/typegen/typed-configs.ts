@@ -21,7 +21,7 @@ export interface TypedConfig {
 }
 
 /** The part of a generated module that belongs to one config. */
-export interface Section {
+export interface ModuleSection {
   readonly name: string
   readonly text: string
 }
@@ -63,7 +63,7 @@ const valuesOf = (config: CompiledConfig, output: CompileOutput): Json[] =>
 /** A generated module. */
 export interface GeneratedTypes {
   readonly text: string
-  readonly sections: readonly Section[]
+  readonly sections: readonly ModuleSection[]
   /** What the user should know about the module. */
   readonly notes: readonly string[]
   /** The names of the configs in an existing module of the same language. */

@@ -3,7 +3,7 @@ import { withBranches } from '../schema/walk.js'
 import { at, hasBigInt, isArray, isObject, itemsOf, type Json, type JsonObject } from '../text/json.js'
 import type { CompileOutput, SourceTree } from '../types.js'
 import { withInferredRequired } from './infer-required.js'
-import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.js'
+import { type GeneratedTypes, type ModuleSection, readConfigs } from './typed-configs.js'
 
 /**
  * A TypeScript module that tells @keeper/sdk the type of every config: from its schema, or, without one, from the
@@ -11,7 +11,7 @@ import { type GeneratedTypes, readConfigs, type Section } from './typed-configs.
  */
 export function typesOf(output: CompileOutput, tree: SourceTree, existing = ''): GeneratedTypes {
   const notes: string[] = []
-  const sections = readConfigs(output, tree).map(({ name, schema, values }): Section => {
+  const sections = readConfigs(output, tree).map(({ name, schema, values }): ModuleSection => {
     const textWith = (int64: string): string => {
       const type = schema ? schemaType(withInferredRequired(schema, values), int64) : valuesType(values)
       return indent(`${propertyKey(name)}: ${type}`, 2)

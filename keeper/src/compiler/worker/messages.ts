@@ -8,14 +8,14 @@ import type { Entries } from './result-cache.js'
 export const threadScript: string = join(bundleFolder, 'compiler.cjs')
 
 /** How a list of named items differs from the one that the other thread has. */
-export interface Changes<T> {
+export interface ListDelta<T> {
   /** New and changed items. */
   readonly changed: ReadonlyMap<string, T>
   /** All names in order; absent when they are the same as before. */
   readonly names?: readonly string[]
 }
 
-export function changesBetween<T>(before: ReadonlyMap<string, T>, after: ReadonlyMap<string, T>): Changes<T> {
+export function changesBetween<T>(before: ReadonlyMap<string, T>, after: ReadonlyMap<string, T>): ListDelta<T> {
   const changed = new Map<string, T>()
   let hasNew = false
   for (const [name, item] of after) {
@@ -27,14 +27,14 @@ export function changesBetween<T>(before: ReadonlyMap<string, T>, after: Readonl
   return { changed, ...((hasNew || after.size !== before.size) && { names: [...after.keys()] }) }
 }
 
-export const mapChanges = <T>(changes: Changes<T>, change: (item: T) => T): Changes<T> => ({
+export const mapChanges = <T>(changes: ListDelta<T>, change: (item: T) => T): ListDelta<T> => ({
   ...changes,
   changed: new Map(Array.from(changes.changed, ([name, item]) => [name, change(item)])),
 })
 
 export const withChanges = <T>(
   before: ReadonlyMap<string, T>,
-  { changed, names }: Changes<T>,
+  { changed, names }: ListDelta<T>,
 ): ReadonlyMap<string, T> =>
   names
     ? new Map(names.map((name) => [name, (changed.get(name) ?? before.get(name)) as T]))
@@ -43,7 +43,7 @@ export const withChanges = <T>(
 /** To the compiler's thread: the next tree. */
 export interface CompileRequest extends Omit<SourceTree, 'files'> {
   /** By path. */
-  readonly files: Changes<SourceFile>
+  readonly files: ListDelta<SourceFile>
 }
 
 /** From the compiler's thread: the slots of the configs that it does not know. The answer is their Entries. */
@@ -56,7 +56,7 @@ export type CompileResponse =
   | {
       readonly diagnostics: readonly Diagnostic[]
       /** By name, `withoutFiles`; compared with the last response that had them. Absent if the tree has errors. */
-      readonly configs?: Changes<ConfigWithBlobs>
+      readonly configs?: ListDelta<ConfigWithBlobs>
       /** For the cache. */
       readonly entries: Entries
     }

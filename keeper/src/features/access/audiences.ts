@@ -14,7 +14,7 @@ import { plainName, SETTINGS_CONFIG } from '../../model/sources.js'
 import type { Gate, Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { settingsFor } from './sources.js'
-import type { Change } from './types.js'
+import type { GuardedChange } from './types.js'
 
 /** An effect of a config on the processes of a cluster or role (`name`). `effect` describes it for the error. */
 type AudienceEffect = readonly [config: string, name: string, effect: string]
@@ -24,7 +24,7 @@ export function requireAudiences(
   store: StoreReader,
   gate: Pick<Gate, 'rightsOf'>,
   rights: Rights,
-  change: Change,
+  change: GuardedChange,
 ): void {
   const hasSettings = change.records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)
   for (const [config, name, effect] of [...rolloutEffects(change), ...change.records.flatMap(secretEffects)]) {
@@ -39,7 +39,7 @@ export function requireAudiences(
   }
 }
 
-const rolloutEffects = ({ operations }: Change): AudienceEffect[] =>
+const rolloutEffects = ({ operations }: GuardedChange): AudienceEffect[] =>
   operations.flatMap((one) =>
     one.kind === 'put' && recordPath(one.key).kind === 'rollout'
       ? decodeRecord('rollout', one.value).roles.flatMap(({ role, names }) =>

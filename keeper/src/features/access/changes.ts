@@ -15,7 +15,7 @@ import { type Effect, effectOf } from './effects.js'
 import { lacks } from './rules.js'
 import { foreignSecrets, requireSecrets, requireSecretUndo } from './secret-use.js'
 import type { Tokens } from './tokens.js'
-import type { Change } from './types.js'
+import type { GuardedChange } from './types.js'
 
 export interface ChangeContext {
   readonly store: StoreReader
@@ -27,7 +27,7 @@ export interface ChangeContext {
 }
 
 /** Throws if the client may not make the change, or if a new access file is unacceptable. Returns warnings. */
-export function checkChange(context: ChangeContext, change: Change): string[] {
+export function checkChange(context: ChangeContext, change: GuardedChange): string[] {
   const { rights, records, namespace, waitedFor } = change
   // An administrator, who has `all` on all names, needs no further check. Nor do the keeper's own changes.
   if (rights && !rights.may('all', ALL_NAMES)) requireRights(context, rights, change)
@@ -50,7 +50,7 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
 
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
-function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
+function requireRights({ store, gate }: ChangeContext, rights: Rights, change: GuardedChange): void {
   // A plan is a dry run, and needs the real change's permission. A client that has it on no name needs only `read`.
   const permission = change.isPlan && !mayAct(rights, change.permission) ? 'read' : change.permission
   if (change.secret !== undefined) {
@@ -92,7 +92,7 @@ function requireEffect(rights: Rights, permission: Permission, { names, anyOf, o
 }
 
 /** Rechecks the secrets of a parked change set, because a secret may have passed to another team meanwhile. */
-function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
+function recheckSecrets({ store, gate }: ChangeContext, author: string, { records, namespace }: GuardedChange): void {
   const rights = gate.rightsOf([principalOf(author)])
   // Only the configs that the author may still publish are checked.
   const own = records.filter(({ name }) => rights.may('publish', name))

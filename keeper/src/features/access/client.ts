@@ -24,7 +24,7 @@ export interface Authority {
 const unlisted: Rule = { needs: ['all'] }
 
 /** The rights of one client. */
-export class Client implements Rights, Requester {
+export class ClientRights implements Rights, Requester {
   readonly principal: string
   readonly principals: readonly string[]
   readonly token: Rights['token']

@@ -22,7 +22,7 @@ import { mayUndoSecret } from './secret-use.js'
 import { accessService } from './service.js'
 import { shutOutWarnings } from './shut-out-warnings.js'
 import { Tokens } from './tokens.js'
-import type { Change, CheckChange, HostRule, TokenUse } from './types.js'
+import type { CheckChange, GuardedChange, HostRule, TokenUse } from './types.js'
 
 export interface AccessOptions extends Exposure {
   readonly name: string
@@ -36,7 +36,7 @@ export interface AccessFeature extends Feature, UndoRights {
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
   /** Returns the access lines after a change. Undefined if the change leaves the file alone or ends access control. */
-  linesAfter(change: Pick<Change, 'records' | 'blob'>): readonly AccessLine[] | undefined
+  linesAfter(change: Pick<GuardedChange, 'records' | 'blob'>): readonly AccessLine[] | undefined
   /** Warnings for `keeper status`. Each is also logged once. */
   warnings(): readonly string[]
   /** Returns warnings about parts of the live access file that have no effect. */

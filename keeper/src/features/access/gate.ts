@@ -20,7 +20,7 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { CertificateReader, type ClientCertificate } from './certificates.js'
-import { type Authority, Client } from './client.js'
+import { type Authority, ClientRights } from './client.js'
 import type { RevocationLists } from './revocation-lists.js'
 import { TokenUses, warnFromMs, whyInvalid } from './token-uses.js'
 
@@ -46,7 +46,9 @@ export class AccessGate implements Gate, Authority {
   fileWarnings: readonly string[] = []
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
-  readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unauthenticated(NO_PROOF) : everything))
+  readonly #anonymous = new ClientRights([ANONYMOUS], this, () =>
+    this.isEnforced ? unauthenticated(NO_PROOF) : everything,
+  )
   /** By connection: its certificate, or why it is rejected. */
   readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
   readonly #reader: CertificateReader
@@ -117,7 +119,7 @@ export class AccessGate implements Gate, Authority {
         ({ record }) => record.init && `token:${record.name}` === principals[0],
       )
     const grants = (): Grants => (lines ? new Grants(lines, principals) : this.#grantsOf(principals))
-    return new Client(principals, this, () => (isInit() ? everything : grants()))
+    return new ClientRights(principals, this, () => (isInit() ? everything : grants()))
   }
 
   identify(proof: Proof): Promise<Rights> {
@@ -221,14 +223,14 @@ export class AccessGate implements Gate, Authority {
   }
 
   /** Returns the client for a request without a token. `atPort` has the principals proved at the ZooKeeper port. */
-  #withoutToken(certificate: ClientCertificate | undefined, socket: Socket, atPort: readonly string[]): Client {
+  #withoutToken(certificate: ClientCertificate | undefined, socket: Socket, atPort: readonly string[]): ClientRights {
     if (!certificate)
-      return atPort.length === 0 ? this.#anonymous : new Client(atPort, this, () => this.#grantsOf(atPort))
+      return atPort.length === 0 ? this.#anonymous : new ClientRights(atPort, this, () => this.#grantsOf(atPort))
     const principals = [...certificate.principals, ...atPort]
     const grants = this.#grantsOf(principals)
     // An administrator has every permission, including `agent`, but its certificate is not tracked as a host's.
     if (grants.hasSome('agent') && !grants.isAdmin) this.#noteHost(certificate, socket)
-    return new Client(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
+    return new ClientRights(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
   }
 
   /**
@@ -245,7 +247,11 @@ export class AccessGate implements Gate, Authority {
   }
 
   /** Returns the client that owns the token with this hash; undefined if the token is not valid. */
-  #byToken(hash: string, certificate: ClientCertificate | undefined, atPort: readonly string[]): Client | undefined {
+  #byToken(
+    hash: string,
+    certificate: ClientCertificate | undefined,
+    atPort: readonly string[],
+  ): ClientRights | undefined {
     const principal = this.#holderOf(hash)?.principal
     if (principal === undefined) return undefined
     const currentGrants = (): Grants | KeeperError =>
@@ -256,7 +262,7 @@ export class AccessGate implements Gate, Authority {
     // The token of `keeper access init` is meant to end soon.
     const end =
       token && !token.init && this.isEnforced ? { endsMs: token.endsMs, warnFromMs: warnFromMs(token) } : undefined
-    return new Client([principal, ...atPort], this, currentGrants, end)
+    return new ClientRights([principal, ...atPort], this, currentGrants, end)
   }
 
   #tokenOf(hash: string): TokenRecord | undefined {

@@ -2,7 +2,7 @@
 
 import type { Operation__Output, Request__Output, TxnRequest__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { inAudience } from '../../model/audience.js'
+import { inAudience, type Labels } from '../../model/audience.js'
 import { readRecord } from '../../model/read.js'
 import type { Permission } from '../../model/records/access.js'
 import { labelText, parseSelector, selectPaths } from '../../model/selector.js'
@@ -29,8 +29,6 @@ export interface Rule {
   /** Returns replacements for the response's fields, without the names that the client may not read. */
   readonly show?: (response: never, requester: Requester) => object
 }
-
-type Labels = Readonly<Record<string, string>>
 
 /** Builds the E_PERMISSION error, and logs and counts it. Pass only a `name` that the client may know. */
 export function lacks(
@@ -89,13 +87,13 @@ export function requireAudience({ namespace, name, labels }: ConfigRequest, requ
   if (!config || !inAudience(config.audience, labels)) requester.require('read', name)
 }
 
-export interface Keys {
+export interface RequestedKeys {
   readonly key: Buffer
   readonly rangeEnd?: Buffer
 }
 
 /** Returns the name to check: `kv:KEY` for one key, or for a range `kv:` and the deepest folder that contains it. */
-export function nameOfKeys({ key, rangeEnd }: Keys): string {
+export function nameOfKeys({ key, rangeEnd }: RequestedKeys): string {
   if (!rangeEnd?.length) return `kv:${key.toString()}`
   let shared = 0
   while (shared < key.length && key[shared] === rangeEnd[shared]) shared++
@@ -106,7 +104,8 @@ export function nameOfKeys({ key, rangeEnd }: Keys): string {
 
 const SLASH = 0x2f
 
-export const requireRead = (keys: Keys, requester: Requester): void => requester.require('read', nameOfKeys(keys))
+export const requireRead = (keys: RequestedKeys, requester: Requester): void =>
+  requester.require('read', nameOfKeys(keys))
 
 /** Checks the compares and both branches of a transaction, whichever branch will run. */
 export function requireTxn({ compares, success, failure }: TxnRequest__Output, requester: Requester): void {

@@ -3,7 +3,7 @@ import type { Rights } from '../../session/rights.js'
 import type { Operation } from '../../store/types.js'
 
 /** A change set that is about to be written, parked or shown. */
-export interface Change {
+export interface GuardedChange {
   /** The rights of the requesting client. Absent for the keeper's own changes: a watched directory, or a rollout. */
   readonly rights?: Rights | undefined
   readonly namespace: string
@@ -27,10 +27,10 @@ export interface Change {
  * Throws E_PERMISSION for a name that the client may not change, and refuses an access file that locks everybody out.
  * Returns warnings for the client.
  */
-export type CheckChange = (change: Change) => readonly string[]
+export type CheckChange = (change: GuardedChange) => readonly string[]
 
 /** Collects warnings from other members. It is called for a change that has passed `CheckChange`. */
-export type CollectChangeWarnings = (change: Pick<Change, 'records' | 'blob'>) => Promise<readonly string[]>
+export type CollectChangeWarnings = (change: Pick<GuardedChange, 'records' | 'blob'>) => Promise<readonly string[]>
 
 /** What the access file says of one host. */
 export interface HostRights {

@@ -8,7 +8,7 @@ import type { Rows } from '../processes/types.js'
 import type { Publisher } from './publish/publisher.js'
 import type { ConfigPush } from './push/config-push.js'
 import type { KnownParts } from './service/known-parts.js'
-import type { SourceState } from './watched-directory/types.js'
+import type { DirectoryState } from './watched-directory/types.js'
 
 /** The dependencies of the config services and HTTP routes. */
 export interface ConfigContext extends Platform {
@@ -25,5 +25,5 @@ export interface ConfigContext extends Platform {
   readonly compiler: TreeCompiler
   readonly parts: KnownParts
   /** Directories that this member watches. */
-  sources(): readonly SourceState[]
+  sources(): readonly DirectoryState[]
 }

@@ -39,7 +39,7 @@ import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RollOutSecret, RolloutConfigs, SecretCheck, SecretReach } from './types.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
-import type { SourceOutcome, SourceState } from './watched-directory/types.js'
+import type { DirectoryState, SourceOutcome } from './watched-directory/types.js'
 
 export interface ConfigFeatureOptions
   extends WatchedOptions,
@@ -77,7 +77,7 @@ export interface ConfigFeature extends Feature {
   /** Why this member believes that the keepers have lost changes; undefined if it does not. */
   wentBack(): string | undefined
   /** The directory that this member watches, if it has one. */
-  watched(): readonly SourceState[]
+  watched(): readonly DirectoryState[]
   /** Listens for change sets published through this member. Returns the unsubscribe function. */
   onPublished(listener: (published: Published) => void): () => void
   /** Listens for the outcome of each tree of the watched directory. Returns the unsubscribe function. */

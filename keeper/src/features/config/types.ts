@@ -22,7 +22,7 @@ import type {
 import type { ClientRequest } from '../../model/records/request.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
 import type { StoredVerdict } from '../../model/records/verdict.js'
-import type { Draft, StagingView } from '../../model/rollout/staging.js'
+import type { ConfigDraft, StagingView } from '../../model/rollout/staging.js'
 import type { SecretsView } from '../../model/secret-writes.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
 import type { Touches } from '../../model/touches.js'
@@ -226,7 +226,7 @@ export interface ChangeSetPlan {
   readonly deltas: readonly ConfigDelta[]
   readonly touches: Touches
   /** The new config records, each with the record that it replaces. */
-  readonly drafts: readonly Draft[]
+  readonly drafts: readonly ConfigDraft[]
   /** Held configs, which are skipped while the rest is published. */
   readonly held: readonly HeldName[]
   /** Set for the change set of a source. */
@@ -234,7 +234,7 @@ export interface ChangeSetPlan {
   /** Set for the change of a secret. `deltas` then lists the configs that name it. */
   readonly secret?: ChangedSecret
   /** For a parked change set that resumes automatically: the held configs, which may be published with it then. */
-  readonly heldDrafts?: readonly Draft[]
+  readonly heldDrafts?: readonly ConfigDraft[]
   /** The guards that park the change set. If there are none, it may be proposed. */
   readonly guards: readonly Guard[]
   /** Set if other changes give way to this one. If it is not `isAll` that the plan does, the plan is only a preview. */

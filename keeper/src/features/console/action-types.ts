@@ -60,13 +60,13 @@ export interface ActionResult {
 
 export type PathChange = PathChange__Output
 
-export type Diagnostic = Diagnostic__Output
+export type ShownDiagnostic = Diagnostic__Output
 
 /** The predicted effect of a change. */
 export interface Plan {
   /** Why the change would be refused; empty if it would be accepted. */
   readonly refusal: string
-  readonly diagnostics: readonly Diagnostic[]
+  readonly diagnostics: readonly ShownDiagnostic[]
   readonly total: number
   /** The first of `total` configs. `reaches` counts the processes that the config touches. */
   readonly deltas: readonly {

@@ -7,7 +7,7 @@ import { groupBy } from '../../base/lists.js'
 import { pathOf } from '../../model/process.js'
 import { roleFileName } from '../../model/role.js'
 import { changeOf } from './changes.js'
-import type { Process } from './processes.js'
+import type { ReportedProcess } from './processes.js'
 import { oneOf, required, wholeNumber } from './query.js'
 import type { RequestContext } from './question.js'
 import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
@@ -128,7 +128,7 @@ export async function arrival({ client, query, overview }: RequestContext<'arriv
   const later = sets.findLast((one) => Number(one.revision) > revision && replaces(one))
   const { processes, applied, settling } = view
   const { facts, ...all } = await overview()
-  const getsIt = ({ row, ledger }: Process): boolean =>
+  const getsIt = ({ row, ledger }: ReportedProcess): boolean =>
     own.has(roleFileName(row.role)) || ledger.some(({ name }) => own.has(name))
   const roles = new Set(all.processes.filter(getsIt).map(({ row }) => row.role))
   // Missing heartbeats reveal a hung process before its session expires.

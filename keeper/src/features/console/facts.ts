@@ -18,7 +18,7 @@ import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type VersionGroup, versionGroups } from '../../model/versions.js'
 import { type Client, withNumbers } from './client.js'
-import type { Rollout, TimelineEvent } from './types.js'
+import type { ShownRollout, TimelineEvent } from './types.js'
 
 /** The gRPC responses from which all live views are computed. */
 export interface Facts {
@@ -35,7 +35,7 @@ export interface Facts {
   readonly automation: AutomationView__Output | undefined
   readonly pending: readonly PendingSet__Output[]
   readonly fleet: HostsResponse__Output | undefined
-  readonly rollouts: readonly Rollout[]
+  readonly rollouts: readonly ShownRollout[]
   /** Newest first, as are `events`. */
   readonly changeSets: readonly ChangeSetView__Output[]
   readonly events: readonly TimelineEvent[]

@@ -6,13 +6,13 @@ import { roleFileName } from '../../model/role.js'
 import { searchFor } from '../../model/timeline/filter.js'
 import { isMixed } from '../../model/versions.js'
 import type { Facts } from './facts.js'
-import { countsOf, type Process } from './processes.js'
+import { countsOf, type ReportedProcess } from './processes.js'
 import { pageOf, type Query } from './query.js'
 import type { HostRow, LiveViews, RoleRow, Versions } from './types.js'
 
 interface Fleet {
   readonly facts: Facts
-  readonly processes: readonly Process[]
+  readonly processes: readonly ReportedProcess[]
 }
 
 /** Compares names in natural order: `room-2` comes before `room-10`. */

@@ -9,19 +9,19 @@ import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
 import type { Depth, Facts } from './facts.js'
 import { compare, hostList, roleList, versionsOf } from './fleet.js'
-import { countsOf, type Process, processesOf } from './processes.js'
+import { countsOf, processesOf, type ReportedProcess } from './processes.js'
 import { oneOf, pageOf, type Query, required } from './query.js'
 import type { RouteName } from './routes.js'
 import type {
   ConfigProgress,
   Halt,
-  Health,
+  HealthClass,
   KeeperRow,
   LedgerRow,
   LiveViews,
-  Problem,
   ProcessRow,
-  Rollout,
+  ShownProblem,
+  ShownRollout,
   Summary,
 } from './types.js'
 
@@ -29,11 +29,11 @@ import type {
 export interface Overview {
   readonly facts: Facts
   /** Sorted by path, as are `rows`. */
-  readonly processes: readonly Process[]
+  readonly processes: readonly ReportedProcess[]
   readonly rows: readonly ProcessRow[]
   /** Agents appear in the list of hosts. They count as processes only for a query that names them. */
-  readonly agents: readonly Process[]
-  readonly problems: readonly Problem[]
+  readonly agents: readonly ReportedProcess[]
+  readonly problems: readonly ShownProblem[]
 }
 
 export function overviewOf(facts: Facts): Overview {
@@ -50,7 +50,7 @@ export function overviewOf(facts: Facts): Overview {
 }
 
 /** Prepares a problem for the page. Its suspects are the change sets that may have caused it, likeliest first. */
-function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Problem {
+function shown({ changeSets }: Facts, problem: Facts['problems'][number]): ShownProblem {
   // `before` is the likeliest suspect. `later` is the newest change to the same config since then.
   const [first] = problem.suspects
   const before = first?.action === FAILURE ? undefined : first
@@ -70,7 +70,7 @@ function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Probl
 }
 
 /** Returns a process's problems. A problem lists only its first processes, so this also matches by condition. */
-const problemsOfProcess = (facts: Facts, { row }: Process): Problem[] =>
+const problemsOfProcess = (facts: Facts, { row }: ReportedProcess): ShownProblem[] =>
   facts.problems
     .filter(
       ({ kind, role, processes }) => role === row.role && (processes.includes(row.path) || kind === row.condition),
@@ -153,7 +153,7 @@ function haltsOf({ status, automation, fleet }: Facts): Halt[] {
   ]
 }
 
-const healths: readonly Health[] = ['wrong', 'unknown', 'change', 'idle', 'fine']
+const healths: readonly HealthClass[] = ['wrong', 'unknown', 'change', 'idle', 'fine']
 
 type Order = (a: ProcessRow, b: ProcessRow) => number
 
@@ -289,7 +289,7 @@ function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveV
   }
 }
 
-const isInProgress = ({ state }: Rollout): boolean => state === 'running' || state === 'paused'
+const isInProgress = ({ state }: ShownRollout): boolean => state === 'running' || state === 'paused'
 
 function rollouts({ facts }: Overview): LiveViews['rollouts'] {
   const parked = facts.pending

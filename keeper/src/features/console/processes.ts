@@ -4,18 +4,18 @@ import type { LedgerRow__Output, ProcessEntry__Output } from '@keeper/proto'
 import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import type { Facts } from './facts.js'
-import type { Counts, Health, ProcessRow } from './types.js'
+import type { Counts, HealthClass, ProcessRow } from './types.js'
 
 /** All that is known about one process. A program that reads by HTTP has only `health`, `status` and `ledger`. */
 interface Reports extends Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage' | 'health' | 'status'> {
   readonly ledger: readonly LedgerRow__Output[]
 }
 
-export interface Process extends Reports {
+export interface ReportedProcess extends Reports {
   readonly row: ProcessRow
 }
 
-export function processesOf(facts: Facts): Process[] {
+export function processesOf(facts: Facts): ReportedProcess[] {
   // Skip the rows of a fenced process: a newer process has replaced it under the same path.
   const ledger = groupBy(
     facts.ledger.filter(({ standing }) => standing !== 'fenced'),
@@ -44,7 +44,7 @@ function rowOf(path: string, reports: Reports, status: NonNullable<Reports['stat
     role,
     state: stateOf(reports),
     condition: status.condition,
-    health: status.level as Health,
+    health: status.level as HealthClass,
     reason: status.reason || life?.reason || placement?.reason || status.warnings.join(' · '),
     host: placement?.host || identity?.host || '',
     labels: identity?.labels ?? {},

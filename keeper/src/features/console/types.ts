@@ -17,8 +17,8 @@ export type * from './evidence-types.js'
 export type { Change }
 
 /** `change`: it is in a transition, such as a start or an update. `idle`: it was stopped, or is a job between runs. */
-export type Health = 'wrong' | 'unknown' | 'change' | 'idle' | 'fine'
-export type Counts = Record<Health, number>
+export type HealthClass = 'wrong' | 'unknown' | 'change' | 'idle' | 'fine'
+export type Counts = Record<HealthClass, number>
 
 /** Part of every live view. */
 export interface Summary {
@@ -46,7 +46,7 @@ export interface ProcessRow {
   readonly state: string
   /** Its worst known condition; its state if nothing is wrong. */
   readonly condition: string
-  readonly health: Health
+  readonly health: HealthClass
   readonly reason: string
   readonly host: string
   readonly labels: Readonly<Record<string, string>>
@@ -102,7 +102,7 @@ export interface TimelineEvent extends Authored {
 }
 
 /** A problem as the page shows it, with at most three processes. */
-export interface Problem extends Listed {
+export interface ShownProblem extends Listed {
   /** The change set that most likely caused the problem: the first of `suspects`, unless that is the failure of a role. */
   readonly before?: Change | undefined
   /** The newest later change to the config of `before`. */
@@ -132,7 +132,7 @@ export interface ConfigProgress {
 }
 
 /** As in `keeper rollout --output json`. */
-export interface Rollout extends Authored {
+export interface ShownRollout extends Authored {
   readonly role: string
   readonly state: string
   /** Who paused or ended the rollout. `stateReason` says why, and `stateMs` says when. */
@@ -234,10 +234,10 @@ export interface LiveViews {
   /** The view `now` without the fields that need the process list. It loads faster with many processes. */
   readonly problems: Omit<LiveViews['now'], 'counts' | 'keepers'>
   readonly now: {
-    readonly problems: readonly Problem[]
+    readonly problems: readonly ShownProblem[]
     /** Everything that is paused, stopped, held, parked or drained. */
     readonly standstills: readonly Halt[]
-    readonly rollouts: readonly Rollout[]
+    readonly rollouts: readonly ShownRollout[]
     readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
@@ -266,7 +266,7 @@ export interface LiveViews {
   readonly process: {
     /** The processes with the requested name. There are several if roles use the same instance name. */
     readonly matches: readonly ProcessRow[]
-    readonly problems: readonly Problem[]
+    readonly problems: readonly ShownProblem[]
     readonly configs: readonly LedgerRow[]
   }
   readonly config: {
@@ -275,14 +275,14 @@ export interface LiveViews {
     readonly exceptions: readonly LedgerRow[]
     readonly keys: readonly KeyReport[]
     /** The problems that a change of this config most likely caused, except those in `exceptions`. */
-    readonly problems: readonly Problem[]
+    readonly problems: readonly ShownProblem[]
     readonly hold: Halt | undefined
     /** All configs that some process does not run yet. */
     readonly unfinished: readonly ConfigProgress[]
   }
   readonly rollouts: {
-    readonly rollouts: readonly Rollout[]
-    readonly ended: readonly Rollout[]
+    readonly rollouts: readonly ShownRollout[]
+    readonly ended: readonly ShownRollout[]
     readonly unfinished: readonly ConfigProgress[]
     readonly parked: readonly ParkedSet[]
   }

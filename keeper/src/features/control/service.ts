@@ -34,7 +34,7 @@ import type { Calls } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import type { Progress } from './commands/messages.js'
+import type { ProcessProgress } from './commands/messages.js'
 import { beginCommand, cancelCommand, followCommand, newestAnswers, readAnswers } from './commands/requests.js'
 import { wireStateOf } from './lifecycle-tracker.js'
 import { automationView, setPaused } from './pause.js'
@@ -46,7 +46,7 @@ export interface OperationsContext extends Platform {
   readonly onResume?: ((author: string, reason: string) => Promise<void>) | undefined
   /** Called after `keeper start`, to end the stops that agents hold. Rejects if a process stays stopped. */
   readonly onStart?: ((paths: readonly string[]) => Promise<void>) | undefined
-  readonly progressOf: (id: string) => Promise<readonly Progress[]>
+  readonly progressOf: (id: string) => Promise<readonly ProcessProgress[]>
   /** Commands that the processes of all members serve. */
   readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   /** The eligible instances, best first. */
@@ -312,7 +312,7 @@ const answerView = ({ path, state, reason = '', result = '' }: AnswerEntry): Com
   progress: 0,
 })
 
-const progressView = ({ path, progress, text }: Progress): CommandAnswer => ({
+const progressView = ({ path, progress, text }: ProcessProgress): CommandAnswer => ({
   instance: path,
   state: 'running',
   reason: text,

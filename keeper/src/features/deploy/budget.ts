@@ -5,7 +5,7 @@ import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { Wait } from '../../model/verdict/types.js'
 import { type DeployedInstance, isUp } from './fleet.js'
-import type { Role } from './roles.js'
+import type { DeployedRole } from './roles.js'
 
 /** A step that stops a process. */
 export interface Disruption {
@@ -29,7 +29,7 @@ const isServing = (instance: DeployedInstance): boolean => {
  * first, then moves. Standbys go before slot holders. `healths` has the role's wanted instances.
  */
 export function spendBudget(
-  { away, isAwayStated, hasSlots }: Pick<Role, 'away' | 'isAwayStated' | 'hasSlots'>,
+  { away, isAwayStated, hasSlots }: Pick<DeployedRole, 'away' | 'isAwayStated' | 'hasSlots'>,
   healths: ReadonlyMap<DeployedInstance, Health>,
   disruptions: readonly Disruption[],
 ): [Disruption, Wait | undefined][] {

@@ -2,11 +2,11 @@
 
 import { instanceOf } from '../../model/process.js'
 import type { Crowding } from '../../model/records/problem.js'
-import { type DeployedInstance, isPlaced, type Placed } from './fleet.js'
+import { type DeployedInstance, isPlaced, type PlacedInstance } from './fleet.js'
 import type { Moves } from './moves.js'
 
 /** A process that is stopped, or that may be about to move, needs no advice. */
-const isSettled = (instance: Placed): boolean =>
+const isSettled = (instance: PlacedInstance): boolean =>
   !instance.stopped && !instance.placement.leaving && instance.placement.restart === undefined
 
 /** Describes one process that could be further apart from the others. One without a data folder comes first. */

@@ -16,7 +16,7 @@ import type { StoreReader } from '../../store/types.js'
 
 type Running = ReturnType<typeof readRunningRollout>
 
-/** Returns `Role.isChangedSince`. */
+/** Returns `DeployedRole.isChangedSince`. */
 export function changesReaching(
   store: StoreReader,
   role: string,

@@ -12,11 +12,11 @@ import type { Platform } from '../feature.js'
 import { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, isBarred, readAll, readFleet } from './fleet.js'
 import { hostsWithFolder, whyHostRefuses } from './pins.js'
-import type { Questions } from './questions.js'
-import { loadsOf, Spread } from './spread.js'
+import type { AgentQuestions } from './questions.js'
+import { HostChooser, loadsOf } from './spread.js'
 import type { Deploying } from './types.js'
 
-type Context = Deploying & { readonly questions: Questions }
+type Context = Deploying & { readonly questions: AgentQuestions }
 type Request = ChangeDataRequest__Output
 
 interface Folder {
@@ -176,7 +176,7 @@ function emptyHostFor(fleet: Fleet, path: string, folderHosts: readonly string[]
   const checks = new HostChecks(fleet)
   const release = role.releaseFor(instanceOf(path))
   const among = (host: string): boolean => !folderHosts.includes(host)
-  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({
+  const choice = new HostChooser(fleet, role, loadsOf(fleet), checks).choose({
     instance,
     release,
     among,

@@ -8,10 +8,10 @@ import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { Crowding } from '../../model/records/problem.js'
 import type { Wait } from '../../model/verdict/types.js'
 import { type Disruption, spendBudget } from './budget.js'
-import type { DeployedInstance, Fleet, Placed } from './fleet.js'
-import type { Role } from './roles.js'
+import type { DeployedInstance, Fleet, PlacedInstance } from './fleet.js'
+import type { DeployedRole } from './roles.js'
 
-export interface Plan {
+export interface DeployPlan {
   /** The next placement of each instance, by path; undefined removes it. Any subset may be written on its own. */
   readonly steps: Map<string, PlacementRecord | undefined>
   /** By instance path: why the next step must wait. */
@@ -29,15 +29,15 @@ export interface Plan {
 export type Move = Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>
 
 /** One role's part of a plan. A step that stops a process enters the plan only if the restart budget allows it. */
-export class Draft {
+export class RoleDraft {
   readonly fleet: Fleet
-  readonly role: Role
+  readonly role: DeployedRole
   /** The health of the role's wanted instances. */
   readonly healths: ReadonlyMap<DeployedInstance, Health>
-  readonly #plan: Plan
+  readonly #plan: DeployPlan
   readonly #disruptions: Disruption[] = []
 
-  constructor(fleet: Fleet, role: Role, healths: ReadonlyMap<DeployedInstance, Health>, plan: Plan) {
+  constructor(fleet: Fleet, role: DeployedRole, healths: ReadonlyMap<DeployedInstance, Health>, plan: DeployPlan) {
     this.fleet = fleet
     this.role = role
     this.healths = healths
@@ -80,7 +80,7 @@ export class Draft {
   }
 
   /** Proposes that the process stops in order to leave its host, within the restart budget. */
-  move(instance: Placed, { why, ...more }: Move): void {
+  move(instance: PlacedInstance, { why, ...more }: Move): void {
     const next = { ...this.nextGeneration(instance, why), ...more, leaving: true } as const
     this.#disruptions.push({ instance, next })
   }
@@ -96,7 +96,7 @@ export class Draft {
   }
 
   /** Returns the instance's placement in a new generation, which makes its agent replace the process. */
-  nextGeneration(instance: Placed, why: string, cause: ProcessCause = { kind: 'other' }): PlacementRecord {
+  nextGeneration(instance: PlacedInstance, why: string, cause: ProcessCause = { kind: 'other' }): PlacementRecord {
     const { placement } = instance
     const { nowMs } = this.fleet
     const health = this.healths.get(instance)

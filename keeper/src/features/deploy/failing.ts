@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
-import { type DeployedInstance, isUp, type Placed } from './fleet.js'
+import { type DeployedInstance, isUp, type PlacedInstance } from './fleet.js'
 
 export interface Failure {
   readonly reason: string
@@ -36,11 +36,11 @@ export function failureOf(
 }
 
 /** The hosts that an instance has already left because of this failure. A failure long after the last move is new. */
-export const hostsLeft = ({ placement: { failedOn } }: Placed, { sinceMs }: Failure): readonly string[] =>
+export const hostsLeft = ({ placement: { failedOn } }: PlacedInstance, { sinceMs }: Failure): readonly string[] =>
   failedOn && sinceMs - failedOn.wallMs <= limits.crashLoopMs ? failedOn.hosts : []
 
 /** Where the processes of a role work, and where they fail. */
-export class Evidence {
+export class FailureSpread {
   readonly #working = new Set<string>()
   readonly #failing = new Set<string>()
 

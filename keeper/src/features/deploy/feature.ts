@@ -11,7 +11,7 @@ import { agentTooOld, outdatedOf } from '../../model/versions.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
-import type { Change } from '../access/types.js'
+import type { GuardedChange } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
 import { readHosts } from './fleet.js'
@@ -19,7 +19,7 @@ import { endHostStops } from './host-stops.js'
 import { loginFor } from './logins.js'
 import { maskOfInstance } from './masking.js'
 import { sendOrders } from './orders.js'
-import { Questions } from './questions.js'
+import { AgentQuestions } from './questions.js'
 import { drain, takeReports } from './reports.js'
 import { Scheduler } from './scheduler.js'
 import { addUsage, deployService, placementViews } from './service.js'
@@ -39,7 +39,7 @@ export interface DeployFeature extends Feature {
   /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
   endHostStops(paths: readonly string[]): Promise<void>
   /** The warnings for the client about a change of role files. */
-  checkChange(change: Change): readonly string[]
+  checkChange(change: GuardedChange): readonly string[]
   /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
 }
@@ -48,7 +48,7 @@ export interface DeployFeature extends Feature {
 export function deployFeature(base: Platform, options: DeployOptions): DeployFeature {
   const platform = { ...base, ...options }
   const { member, hostRule } = platform
-  const questions = new Questions(platform)
+  const questions = new AgentQuestions(platform)
   const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
   /** Returns the agent behind a session. Its hello frame has already passed the permission check for this host. */
   const agentOf = ({ identity, namespace, rights }: Session): Agent => {

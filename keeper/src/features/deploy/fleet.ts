@@ -24,7 +24,7 @@ import { deployedPaths, roleDefaults, roleFileName, roleOfFile } from '../../mod
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { HostRights, HostRule } from '../access/types.js'
-import { type Role, readDeployedRoles } from './roles.js'
+import { type DeployedRole, readDeployedRoles } from './roles.js'
 import type { Deploying } from './types.js'
 
 /** One instance of a deployed role. It exists with or without a running process. */
@@ -39,9 +39,9 @@ export interface DeployedInstance extends Process {
   readonly ended?: FinalStateRecord | undefined
 }
 
-export type Placed = DeployedInstance & { readonly placement: PlacementRecord }
+export type PlacedInstance = DeployedInstance & { readonly placement: PlacementRecord }
 
-export const isPlaced = (instance: DeployedInstance): instance is Placed => instance.placement !== undefined
+export const isPlaced = (instance: DeployedInstance): instance is PlacedInstance => instance.placement !== undefined
 
 /** Whether the agent has reported that the current placement has no process and will start none. */
 export const hasEnded = (instance: DeployedInstance): boolean =>
@@ -61,7 +61,7 @@ export interface Fleet extends Moment {
   readonly agents: ReadonlyMap<string, LiveAgent>
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights
-  readonly roles: ReadonlyMap<string, Role>
+  readonly roles: ReadonlyMap<string, DeployedRole>
   /** The config whose live value a process refuses, while it runs an older one. */
   refusedConfigOf?(path: string): string | undefined
   /** As `ConfigRecord.stopsRole`. */
@@ -113,7 +113,7 @@ export class FleetCache {
   readonly #hostRule: HostRule
   readonly #instances = new Map<string, DeployedInstance>()
   readonly #instancesByRole = new Map<string, readonly DeployedInstance[]>()
-  #roles: ReadonlyMap<string, Role> | undefined
+  #roles: ReadonlyMap<string, DeployedRole> | undefined
   #placed: ReadonlyMap<string, readonly string[]> | undefined
   #hosts: Fleet['hosts'] | undefined
   #agents: Fleet['agents'] | undefined
@@ -208,7 +208,7 @@ const principalsOf = (
   principals ??
   principalsOfOldAgent(identity.instance, readRecord(store, namespace, 'session', session)?.record.principal)
 
-export function readInstance(store: StoreReader, path: string, role: Role | undefined): DeployedInstance {
+export function readInstance(store: StoreReader, path: string, role: DeployedRole | undefined): DeployedInstance {
   const process = readProcess(store, path)
   const { live, life, stopped } = process
   return {
@@ -232,7 +232,7 @@ const stopsUnhealthy = (process: Process): boolean =>
   process.life?.state === 'stopping' && process.life.slot !== undefined && probeFaultOf(process) !== undefined
 
 /** An agent that has lost its own copy of the slot uses this one. */
-function slotOf({ live, life }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
+function slotOf({ live, life }: Process, role: DeployedRole | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby') return {}
   const { incarnation } = live.identity
   return { slot: { number: life.slot, epoch: life.epoch ?? 0, of: role?.slots ?? 0, incarnation } }
@@ -246,10 +246,10 @@ function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['s
 }
 
 /** The inputs of an instance's health, besides its own records. */
-export type HealthContext = Pick<Fleet, keyof Moment | 'hosts' | 'roles'>
+export type FleetHealthContext = Pick<Fleet, keyof Moment | 'hosts' | 'roles'>
 
 export function healthIn(
-  { nowMs, ledSinceMs, storeEpoch = 1, hosts, roles }: HealthContext,
+  { nowMs, ledSinceMs, storeEpoch = 1, hosts, roles }: FleetHealthContext,
   instance: DeployedInstance,
 ): Health {
   const role = roles.get(roleOf(instance.path)) ?? { ...roleDefaults, slots: undefined }

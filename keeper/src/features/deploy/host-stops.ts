@@ -6,7 +6,7 @@ import { groupBy } from '../../base/lists.js'
 import { instanceOf, readProcess } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Questions } from './questions.js'
+import type { AgentQuestions } from './questions.js'
 
 /** The instances of one host that stay stopped, and why. */
 interface Refusal {
@@ -16,7 +16,11 @@ interface Refusal {
 }
 
 /** Starts those of the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
-export async function endHostStops(store: StoreReader, questions: Questions, paths: readonly string[]): Promise<void> {
+export async function endHostStops(
+  store: StoreReader,
+  questions: AgentQuestions,
+  paths: readonly string[],
+): Promise<void> {
   const stopped = paths
     .map((path) => readProcess(store, path))
     .filter(({ run }) => causeOf(run).kind === 'stopped-on-host')
@@ -40,7 +44,11 @@ export async function endHostStops(store: StoreReader, questions: Questions, pat
   )
 }
 
-async function startOn(questions: Questions, host: string, paths: readonly string[]): Promise<Refusal | undefined> {
+async function startOn(
+  questions: AgentQuestions,
+  host: string,
+  paths: readonly string[],
+): Promise<Refusal | undefined> {
   for (const [at, path] of paths.entries()) {
     try {
       await questions.ask(host, { kind: 'start', path })

@@ -13,8 +13,8 @@ import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/r
 import type { JobFault, JobRunRecord, JobState } from '../../model/records/jobs.js'
 import type { Schedule } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
-import { type Fleet, hasEnded, type Placed } from './fleet.js'
-import type { Role } from './roles.js'
+import { type Fleet, hasEnded, type PlacedInstance } from './fleet.js'
+import type { DeployedRole } from './roles.js'
 
 /** What the role's planner provides for one job instance. */
 export interface JobContext {
@@ -38,7 +38,7 @@ const textOf = ({ cron, timeZone }: Schedule): string => `${cron} ${timeZone}`
 /** The `job` of a new placement. State from before a restore is dropped, because its firings may have run since. */
 export function jobFor(
   { nowMs, storeEpoch = 1 }: Fleet,
-  { schedule }: Role,
+  { schedule }: DeployedRole,
   before?: PlacementRecord,
 ): JobState | undefined {
   const known = before && !isFromBeforeRestore(before, storeEpoch) ? before.job : undefined
@@ -46,7 +46,7 @@ export function jobFor(
 }
 
 /** The next step of a job's run, with or without a host. Empty if the instance is not a job. */
-export function planJob(fleet: Fleet, role: Role, instance: Placed, context: JobContext): JobStep {
+export function planJob(fleet: Fleet, role: DeployedRole, instance: PlacedInstance, context: JobContext): JobStep {
   const { placement } = instance
   const { job } = placement
   if (!job || !role.schedule || placement.leaving || isFromBeforeRestore(placement, fleet.storeEpoch ?? 1)) return {}
@@ -54,7 +54,7 @@ export function planJob(fleet: Fleet, role: Role, instance: Placed, context: Job
 }
 
 /** The timeout, remaining retries and retry deadline of a run, for its agent. */
-export function jobRulesOf({ job, wallMs }: PlacementRecord, role: Role | undefined): JobRules {
+export function jobRulesOf({ job, wallMs }: PlacementRecord, role: DeployedRole | undefined): JobRules {
   const { timeoutMs, retries = 0 } = role?.schedule ?? {}
   const { untilWallMs, earlier } = job?.run ?? {}
   return {
@@ -66,13 +66,20 @@ export function jobRulesOf({ job, wallMs }: PlacementRecord, role: Role | undefi
 
 class JobPlanner {
   readonly #fleet: Fleet
-  readonly #role: Role
+  readonly #role: DeployedRole
   readonly #schedule: Schedule
-  readonly #instance: Placed
+  readonly #instance: PlacedInstance
   readonly #job: JobState
   readonly #context: JobContext
 
-  constructor(fleet: Fleet, role: Role, schedule: Schedule, instance: Placed, job: JobState, context: JobContext) {
+  constructor(
+    fleet: Fleet,
+    role: DeployedRole,
+    schedule: Schedule,
+    instance: PlacedInstance,
+    job: JobState,
+    context: JobContext,
+  ) {
     this.#fleet = fleet
     this.#role = role
     this.#schedule = schedule

@@ -4,8 +4,8 @@
  * - A *preflight* is an agent's dry run of a program. `HostChecks.fitness` requests one and returns the result.
  * - A *release* is a program with the revision of its role file.
  * - A *job* is an instance that runs on a schedule.
- * - The *fleet* is the current state of all hosts and instances. `Spread` chooses among the hosts.
- * - A `Choice` is a host, or `host: ''` with the reason why there is none.
+ * - The *fleet* is the current state of all hosts and instances. `HostChooser` chooses among the hosts.
+ * - A `HostChoice` is a host, or `host: ''` with the reason why there is none.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -15,12 +15,12 @@ import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import type { HostChecks, HostFitness } from './checks.js'
-import { Evidence, failureOf, hostsLeft } from './failing.js'
-import type { DeployedInstance, Fleet, Placed } from './fleet.js'
+import { FailureSpread, failureOf, hostsLeft } from './failing.js'
+import type { DeployedInstance, Fleet, PlacedInstance } from './fleet.js'
 import { findFolder, moveAdvice, pinOf, whyHostRefuses } from './pins.js'
 import { healthForPlan } from './restarts.js'
-import { fits, type Release, type Role } from './roles.js'
-import type { Choice, Spread } from './spread.js'
+import { type DeployedRole, fits, type Release } from './roles.js'
+import type { HostChoice, HostChooser } from './spread.js'
 
 /**
  * The decision on a failing instance: it moves for the reason `why`, or stays for the reason `wait`. `wait` is
@@ -34,19 +34,19 @@ const needsOf = ({ user, artefact, ports, data }: Program): unknown[] => [user, 
 
 export class Moves {
   readonly #fleet: Fleet
-  readonly #role: Role
-  readonly #spread: Spread
+  readonly #role: DeployedRole
+  readonly #spread: HostChooser
   readonly #checks: HostChecks
   /** How long this keeper has led. After a restore, `findFolder` gives the agents time to report their data folders. */
   readonly #leaderForMs: number
   /** Caches `#isJobBetterElsewhere`, because each call of `elsewhere` adds the instance to a host's load. */
   readonly #jobsBetterElsewhere = new Map<DeployedInstance, boolean>()
   /** The hosts on which the role works, and those on which it fails. Computed on first use. */
-  #evidence: Evidence | undefined
+  #evidence: FailureSpread | undefined
   /** The hosts that a process of the role has left because its program kept failing. Computed on first use. */
   #failedOn: ReadonlySet<string> | undefined
 
-  constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, leaderForMs: number) {
+  constructor(fleet: Fleet, role: DeployedRole, spread: HostChooser, checks: HostChecks, leaderForMs: number) {
     this.#fleet = fleet
     this.#role = role
     this.#spread = spread
@@ -62,12 +62,12 @@ export class Moves {
     return findFolder(this.#fleet, instance.path, this.#leaderForMs).host
   }
 
-  isPinnedHere(instance: Placed): boolean {
+  isPinnedHere(instance: PlacedInstance): boolean {
     return this.pinOf(instance) === instance.placement.host
   }
 
   /** Chooses a host for an unplaced instance. */
-  place(instance: DeployedInstance): Choice {
+  place(instance: DeployedInstance): HostChoice {
     const release = this.#releaseOf(instance)
     const { path, placement } = instance
     const found = release.program.data && !instance.pin ? findFolder(this.#fleet, path, this.#leaderForMs) : {}
@@ -83,7 +83,7 @@ export class Moves {
     // A pinned instance takes this answer even without a host. A moving instance may try other hosts.
     if (choice && (choice.host || pin)) return choice
     if (this.#isSettling()) return { host: '', why: 'waits a moment for more agents' }
-    // `mayFail`: without data a failed start is harmless. `Spread` then skips the preflight if it has only one host.
+    // `mayFail`: without data a failed start is harmless. `HostChooser` then skips the preflight if it has only one host.
     return this.#spread.choose({ instance, release, mayFail: !release.program.data })
   }
 
@@ -100,7 +100,7 @@ export class Moves {
   }
 
   /** Why an instance must leave its host; undefined if it may stay. */
-  whyLeave(instance: Placed): string | undefined {
+  whyLeave(instance: PlacedInstance): string | undefined {
     const { host: at } = instance.placement
     const [host, pin] = [this.#fleet.hosts.get(at), this.pinOf(instance)]
     if (pin !== undefined && pin !== at) return `its data is on ${pin}`
@@ -109,7 +109,7 @@ export class Moves {
   }
 
   /** Chooses another host for a placed instance. */
-  elsewhere(instance: Placed, among: (host: string) => boolean = () => true): Choice {
+  elsewhere(instance: PlacedInstance, among: (host: string) => boolean = () => true): HostChoice {
     const { path, placement } = instance
     const pin = this.pinOf(instance)
     if (pin === placement.host) {
@@ -127,7 +127,7 @@ export class Moves {
    * As `elsewhere`, for a process that could serve where it is. A process that refuses a config may be unable to start
    * on another host. The restart budget then stops further moves, unless it lets the whole role be away.
    */
-  safelyElsewhere(instance: Placed, among?: (host: string) => boolean): Choice {
+  safelyElsewhere(instance: PlacedInstance, among?: (host: string) => boolean): HostChoice {
     const { count, away } = this.#role
     const mayEndRole = count <= away && this.pinOf(instance) === undefined && !this.#isOutOfService(instance)
     const config = mayEndRole ? this.#fleet.refusedConfigOf?.(instance.path) : undefined
@@ -136,19 +136,19 @@ export class Moves {
     return { host: '', why: `it refuses ${config}, and another host has only the live value: ${wayOut}` }
   }
 
-  #isOutOfService(instance: Placed): boolean {
+  #isOutOfService(instance: PlacedInstance): boolean {
     return instance.stopped !== undefined || healthForPlan(this.#fleet, this.#role, instance).state === 'unhealthy'
   }
 
   /** A host that may run the instance, and on which it would be further apart from the others of its role. */
-  lessCrowdedHost(instance: Placed): string | undefined {
+  lessCrowdedHost(instance: PlacedInstance): string | undefined {
     for (const host of this.#spread.lessCrowdedThan(instance.placement.host))
       if (this.#mayMoveTo(instance, host)) return host
     return undefined
   }
 
   /** Chooses a host on which the instance is further apart from its role. Undefined if it has no reason to move. */
-  apart(instance: Placed): Choice | undefined {
+  apart(instance: PlacedInstance): HostChoice | undefined {
     // A rollout compares its new processes with the old ones, so they stay where they are.
     if (this.#role.isRollingOut || this.pinOf(instance) !== undefined || !this.lessCrowdedHost(instance))
       return undefined
@@ -157,14 +157,14 @@ export class Moves {
     return this.safelyElsewhere(instance, (host) => hosts.has(host) && this.#mayMoveTo(instance, host))
   }
 
-  #mayMoveTo(instance: Placed, host: string): boolean {
+  #mayMoveTo(instance: PlacedInstance, host: string): boolean {
     const all = this.#fleet.instances.get(this.#role.name) ?? []
     this.#failedOn ??= new Set(all.flatMap(({ placement }) => placement?.failedOn?.hosts ?? []))
     return !this.#failedOn.has(host) && this.#spread.mayTake(host, { instance, release: this.#releaseOf(instance) })
   }
 
   /** Can the instance's host run `next`? A preflight is requested only if a running process would be stopped for it. */
-  check(instance: Placed, next: Release): HostFitness {
+  check(instance: PlacedInstance, next: Release): HostFitness {
     const { host, program } = instance.placement
     // The running process holds its ports. So check the ports too only if the new program has other needs.
     const needsChanged = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
@@ -179,7 +179,7 @@ export class Moves {
   }
 
   /** Whether a job's next run may be on its current host. A job with data runs there even if the host is drained. */
-  mayRunJob(instance: Placed): boolean {
+  mayRunJob(instance: PlacedInstance): boolean {
     if (this.#checks.refusal(instance.placement.host, this.#role.name, this.#releaseOf(instance).program) !== undefined)
       return false
     return (
@@ -188,7 +188,7 @@ export class Moves {
   }
 
   /** Whether a failing job should move. Only a failed preflight counts, because most failures are the job's own. */
-  #isJobBetterElsewhere(instance: Placed): boolean {
+  #isJobBetterElsewhere(instance: PlacedInstance): boolean {
     const { host, job } = instance.placement
     // Its last run failed, or its current run (`isDue`) has had a failed attempt.
     const hasFailed =
@@ -202,12 +202,12 @@ export class Moves {
     return isBetter
   }
 
-  #hasOtherHost({ placement }: Placed): boolean {
+  #hasOtherHost({ placement }: PlacedInstance): boolean {
     return this.#spread.candidates.some(([host]) => host !== placement.host)
   }
 
   /** Decides whether a failing instance moves to another host. Undefined if it is not failing or cannot move. */
-  relocationOf(instance: Placed, healths: ReadonlyMap<DeployedInstance, Health>): Relocation | undefined {
+  relocationOf(instance: PlacedInstance, healths: ReadonlyMap<DeployedInstance, Health>): Relocation | undefined {
     const { nowMs } = this.#fleet
     const { path, placement } = instance
     const { host } = placement
@@ -230,7 +230,7 @@ export class Moves {
     // Otherwise move only after a lasting failure. Move nothing during a rollout, which compares its new processes with
     // those that lack its change.
     if (!failure.isPersistent || this.#role.isRollingOut) return { wait: undefined }
-    this.#evidence ??= new Evidence(healths, nowMs)
+    this.#evidence ??= new FailureSpread(healths, nowMs)
     const evidence = this.#evidence
     const stay = evidence.whyStay(host, left)
     if (stay) return { wait: stay }

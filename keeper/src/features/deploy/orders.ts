@@ -24,7 +24,7 @@ import { jobRulesOf } from './jobs.js'
 import { labelsOn } from './masking.js'
 import { preflightsOf } from './preflights.js'
 import { adopt, adoptRuns, confirm, unclaimed } from './restore.js'
-import { fits, type Role, readDeployedRoles } from './roles.js'
+import { type DeployedRole, fits, readDeployedRoles } from './roles.js'
 import type { Agent, DeployOptions } from './types.js'
 
 const watched = [
@@ -144,7 +144,7 @@ function messagesFor(
 }
 
 /** The secrets of `deploy.env`. The role's file decides, because after a restore a placement may come from the agent. */
-function envSecretsOf(actor: Orderer, { path, placement }: DeployedInstance, role: Role): Order['secrets'] {
+function envSecretsOf(actor: Orderer, { path, placement }: DeployedInstance, role: DeployedRole): Order['secrets'] {
   const { program } = role.releaseFor(instanceOf(path))
   if (!program.env?.[SECRETS_MARK] || placement?.stray || !isDeepStrictEqual(program.env, placement?.program.env))
     return undefined
@@ -175,7 +175,7 @@ function asksForSlots(store: StoreReader, { path, program }: Order): boolean {
 
 function orderOf(
   { path, placement, holder, stopped, pin }: DeployedInstance,
-  role: Role | undefined,
+  role: DeployedRole | undefined,
 ): Order | undefined {
   if (!placement) return undefined
   const { generation, program, revision, job, storeEpoch } = placement
@@ -198,7 +198,7 @@ function orderOf(
 }
 
 /** Returns the program with the role's newest `logs` setting, which applies at once, even ahead of a rollout step. */
-function withLogsOf({ program: { logs } }: Role, program: Program): Program {
+function withLogsOf({ program: { logs } }: DeployedRole, program: Program): Program {
   const { logs: _own, ...rest } = program
   return logs ? { ...program, logs } : rest
 }
@@ -207,7 +207,7 @@ function withLogsOf({ program: { logs } }: Role, program: Program): Program {
 function desiredStateOf(
   placement: PlacementRecord,
   stopped: DeployedInstance['stopped'],
-  role: Role | undefined,
+  role: DeployedRole | undefined,
   isPinnedElsewhere: boolean,
 ): Pick<Order, 'want' | 'why' | 'cause'> {
   const { leaving, job, why } = placement

@@ -5,7 +5,7 @@ import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { type DeployedInstance, type Fleet, isBarred, mayRun } from './fleet.js'
-import { fits, type Role } from './roles.js'
+import { type DeployedRole, fits } from './roles.js'
 
 /** The host that an instance must run on, while its current or wanted program has `data`. */
 export const pinOf = ({ pin, placement }: DeployedInstance, wanted: Program | undefined): string | undefined =>
@@ -21,7 +21,7 @@ export const hostsWithFolder = (fleet: Pick<Fleet, 'abilities' | 'rightsOf'>, pa
 export const moveAdvice = (path: string): string => `keeper data move ${instanceOf(path)} --help`
 
 /** Why the host of a pinned instance cannot take it. Undefined if it can. */
-export function whyHostRefuses(fleet: Fleet, role: Role, name: string): string | undefined {
+export function whyHostRefuses(fleet: Fleet, role: DeployedRole, name: string): string | undefined {
   const host = fleet.hosts.get(name)
   if (!host) return 'is forgotten: start its agent'
   if (!mayRun(fleet, name, role.name))

@@ -5,16 +5,16 @@ import { instanceOf, roleOf } from '../../model/process.js'
 import { isFromBeforeRestore, isSilent, type PlacementRecord } from '../../model/records/deploy.js'
 import { roleDefaults } from '../../model/role.js'
 import { HostChecks } from './checks.js'
-import type { Plan } from './draft.js'
-import { type Fleet, hasEnded, isBarred, isPlaced, type Placed } from './fleet.js'
-import { RolePlanner, type Round } from './role-planner.js'
+import type { DeployPlan } from './draft.js'
+import { type Fleet, hasEnded, isBarred, isPlaced, type PlacedInstance } from './fleet.js'
+import { type PlanRound, RolePlanner } from './role-planner.js'
 import { loadsOf } from './spread.js'
 
 /** Plans all roles, or those in `only`. `leaderForMs` is the leader's time in office: agents need time to reach it. */
-export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
+export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): DeployPlan {
   const loads = loadsOf(fleet)
   const checks = new HostChecks(fleet)
-  const result: Plan = {
+  const result: DeployPlan = {
     steps: new Map(),
     waits: new Map(),
     watched: new Set(),
@@ -22,8 +22,8 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
     crowded: new Map(),
     preflights: checks.neededPreflights,
   }
-  const round: Round = { fleet, loads, checks, leaderForMs, plan: result }
-  const evictions: Plan['steps'] = new Map()
+  const round: PlanRound = { fleet, loads, checks, leaderForMs, plan: result }
+  const evictions: DeployPlan['steps'] = new Map()
   for (const [roleName, instances] of fleet.instances) {
     if (only && !only.has(roleName)) continue
     const role = fleet.roles.get(roleName)
@@ -43,7 +43,7 @@ export function plan(fleet: Fleet, leaderForMs = Number.POSITIVE_INFINITY, only?
  * Removes an instance from a host that the access file bars. This revokes the instance's credential at once. The
  * eviction ignores the restart budget and a pause, and does not wait for the untrusted host to report a drain.
  */
-function evicted(instance: Placed, nowMs: number): PlacementRecord {
+function evicted(instance: PlacedInstance, nowMs: number): PlacementRecord {
   const { placement } = instance
   const why = `the access file keeps its role off ${placement.host}`
   const job = placement.job?.isDue
@@ -67,8 +67,8 @@ function evicted(instance: Placed, nowMs: number): PlacementRecord {
  */
 function planAbandoned(
   { hosts, nowMs, storeEpoch = 1, isRetired }: Fleet,
-  instance: Placed,
-  { steps, waits }: Plan,
+  instance: PlacedInstance,
+  { steps, waits }: DeployPlan,
 ): void {
   const { path, placement } = instance
   const host = hosts.get(placement.host)

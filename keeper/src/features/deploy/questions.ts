@@ -17,7 +17,7 @@ interface Reply {
 type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
 /** Queries agents for logs, exits, usage and their time, which keepers do not store. Requests go via the agent's member. */
-export class Questions {
+export class AgentQuestions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
   /** Fallback streams (`Deploy.Questions`) from agents without a session, for use without a quorum. */

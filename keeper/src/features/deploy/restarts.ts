@@ -5,15 +5,15 @@ import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore } from '../../model/records/deploy.js'
-import type { Draft } from './draft.js'
-import { type DeployedInstance, type Fleet, healthIn, type Placed } from './fleet.js'
-import type { Role } from './roles.js'
+import type { RoleDraft } from './draft.js'
+import { type DeployedInstance, type Fleet, healthIn, type PlacedInstance } from './fleet.js'
+import type { DeployedRole } from './roles.js'
 
 /** In a smaller role, failures of the other processes say nothing about a common cause. */
 const COMPARABLE_COUNT_MIN = 3
 
 /** As `healthIn`, but stricter after a restore, and for a role whose processes must join. */
-export function healthForPlan(fleet: Fleet, role: Role, instance: DeployedInstance): Health {
+export function healthForPlan(fleet: Fleet, role: DeployedRole, instance: DeployedInstance): Health {
   const health = healthIn(fleet, instance)
   // The snapshot's records may describe a process that is gone.
   if (instance.placement && isFromBeforeRestore(instance.placement, fleet.storeEpoch ?? 1))
@@ -30,11 +30,11 @@ export function healthForPlan(fleet: Fleet, role: Role, instance: DeployedInstan
 
 /** The restarts of one role for ill health. */
 export class Restarts {
-  readonly #draft: Draft
+  readonly #draft: RoleDraft
   /** If true, nothing restarts for ill health: the cause is likely external, such as a database that is down. */
   readonly #areMostUnhealthy: boolean
 
-  constructor(draft: Draft) {
+  constructor(draft: RoleDraft) {
     this.#draft = draft
     const healths = [...draft.healths.values()]
     // `unknown` counts too: processes that hang together are detected one by one, and are unknown until then.
@@ -46,7 +46,7 @@ export class Restarts {
    * Why an unhealthy process should restart: a config change may fix it, or `restartAfter` has passed. If that restart
    * is not due yet, records the wait.
    */
-  reasonFor(instance: Placed): Explained | undefined {
+  reasonFor(instance: PlacedInstance): Explained | undefined {
     const draft = this.#draft
     const { fleet, role } = draft
     const { restartAfterMs } = role
@@ -83,7 +83,7 @@ export class Restarts {
   }
 
   /** The least time for which an unhealthy process is left running, however short `restartAfter` is. */
-  #graceMs(instance: Placed, health: Health): number {
+  #graceMs(instance: PlacedInstance, health: Health): number {
     const { role } = this.#draft
     // A restart would erase the failure that the rollout needs to see in order to revert.
     const rolloutMs = role.isReachedByRollout(instanceOf(instance.path))

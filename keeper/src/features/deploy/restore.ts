@@ -17,7 +17,7 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
 import { writePlacement } from './reports.js'
-import { fits, type Role, readDeployedRoles } from './roles.js'
+import { type DeployedRole, fits, readDeployedRoles } from './roles.js'
 import type { Agent } from './types.js'
 
 /** Validates an agent's claim. Its path must be `cluster/role/instance`, and must not begin with `_`. */
@@ -108,7 +108,7 @@ export async function adopt(actor: Actor, claimant: Agent, follows: readonly Ord
     })
 }
 
-function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role | undefined): PlacementRecord {
+function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: DeployedRole | undefined): PlacementRecord {
   const { path, generation, program, revision, isJob, want } = order
   const job = isJob ? { isDue: want === 'run', afterWallMs: tx.wallMs } : undefined
   const found = {

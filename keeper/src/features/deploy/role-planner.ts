@@ -6,49 +6,53 @@ import { programOf } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
 import type { HostChecks } from './checks.js'
 import { crowdingOf } from './crowding.js'
-import { Draft, generationAfter, type Plan } from './draft.js'
-import { type DeployedInstance, type Fleet, hasEnded, isPlaced, type Placed } from './fleet.js'
+import { type DeployPlan, generationAfter, RoleDraft } from './draft.js'
+import { type DeployedInstance, type Fleet, hasEnded, isPlaced, type PlacedInstance } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
 import { Moves } from './moves.js'
 import { moveAdvice } from './pins.js'
 import { healthForPlan } from './restarts.js'
-import type { Role } from './roles.js'
-import { type Load, Spread } from './spread.js'
+import type { DeployedRole } from './roles.js'
+import { HostChooser, type Load } from './spread.js'
 import { Updates } from './updates.js'
 
 /** What the roles of one plan share. */
-export interface Round {
+export interface PlanRound {
   readonly fleet: Fleet
   readonly loads: Map<string, Load>
   readonly checks: HostChecks
   /** The leader's time in office: agents need time to reach it. */
   readonly leaderForMs: number
   /** Each role adds its part. */
-  readonly plan: Plan
+  readonly plan: DeployPlan
 }
 
 /** Decides where each instance of one role belongs: it is placed, stays, leaves its host or is removed. Pure. */
 export class RolePlanner {
   readonly #fleet: Fleet
-  readonly #role: Role
+  readonly #role: DeployedRole
   readonly #leaderForMs: number
   readonly #wanted: readonly DeployedInstance[]
   readonly #surplus: readonly DeployedInstance[]
-  readonly #spread: Spread
+  readonly #spread: HostChooser
   readonly #moves: Moves
-  readonly #draft: Draft
+  readonly #draft: RoleDraft
   readonly #updates: Updates
 
-  constructor({ fleet, loads, checks, leaderForMs, plan }: Round, role: Role, instances: readonly DeployedInstance[]) {
+  constructor(
+    { fleet, loads, checks, leaderForMs, plan }: PlanRound,
+    role: DeployedRole,
+    instances: readonly DeployedInstance[],
+  ) {
     this.#fleet = fleet
     this.#role = role
     this.#leaderForMs = leaderForMs
     this.#wanted = instances.slice(0, role.count)
     this.#surplus = instances.slice(role.count)
-    this.#spread = new Spread(fleet, role, loads, checks)
+    this.#spread = new HostChooser(fleet, role, loads, checks)
     this.#moves = new Moves(fleet, role, this.#spread, checks, leaderForMs)
     const healths = new Map(this.#wanted.map((instance) => [instance, healthForPlan(fleet, role, instance)]))
-    this.#draft = new Draft(fleet, role, healths, plan)
+    this.#draft = new RoleDraft(fleet, role, healths, plan)
     this.#updates = new Updates(this.#draft, this.#moves)
   }
 
@@ -68,7 +72,7 @@ export class RolePlanner {
   }
 
   /** Stops an instance beyond the role's count, and removes its placement when its process is gone. */
-  #remove(instance: Placed): void {
+  #remove(instance: PlacedInstance): void {
     const draft = this.#draft
     const { path, placement } = instance
     if (!this.#fleet.hosts.has(placement.host) || (placement.leaving && hasEnded(instance)) || this.#isLost(instance)) {
@@ -118,7 +122,7 @@ export class RolePlanner {
   }
 
   /** Plans a wanted instance that has a host. The first rule that fits applies. */
-  #keep(instance: Placed): void {
+  #keep(instance: PlacedInstance): void {
     const draft = this.#draft
     const { path, placement } = instance
     const host = this.#fleet.hosts.get(placement.host)
@@ -147,7 +151,7 @@ export class RolePlanner {
   }
 
   /** Moves an instance to another host. If none can take it, it stays and is updated where it is. */
-  #leaveHost(instance: Placed, why: string): void {
+  #leaveHost(instance: PlacedInstance, why: string): void {
     const choice = this.#moves.safelyElsewhere(instance)
     if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
@@ -158,7 +162,7 @@ export class RolePlanner {
   }
 
   /** Plans a job's run, and returns true if it took a step. Otherwise the rules for all instances apply. */
-  #stepsAsJob(instance: Placed): boolean {
+  #stepsAsJob(instance: PlacedInstance): boolean {
     if (!instance.placement.job) return false
     const draft = this.#draft
     const { next, wait } = planJob(this.#fleet, this.#role, instance, {
@@ -180,7 +184,7 @@ export class RolePlanner {
    * After a restore an instance is frozen until its agent has reported, and then until an operator releases it. Records
    * the wait of a frozen one; the text for the operator begins with `advice`.
    */
-  #isFrozenByRestore(instance: Placed, advice: string): boolean {
+  #isFrozenByRestore(instance: PlacedInstance, advice: string): boolean {
     const { storeEpoch = 1, restore } = this.#fleet
     if (isFromBeforeRestore(instance.placement, storeEpoch)) {
       this.#draft.wait(instance, 'waits for its agent after the restore')
@@ -192,7 +196,7 @@ export class RolePlanner {
   }
 
   /** Has the instance's host been silent for `hostLost`? For a silent host that is not lost yet, records the wait. */
-  #isLost(instance: Placed): boolean {
+  #isLost(instance: PlacedInstance): boolean {
     const { placement } = instance
     const { hosts, nowMs, brake } = this.#fleet
     const host = hosts.get(placement.host)

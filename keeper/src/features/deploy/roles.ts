@@ -17,7 +17,9 @@ export interface Release {
   readonly revision: number
 }
 
-export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'isAwayStated' | 'slots' | 'startMs' | 'stopMs'> {
+export interface DeployedRole
+  extends DeploySpec,
+    Pick<RoleSpec, 'away' | 'isAwayStated' | 'slots' | 'startMs' | 'stopMs'> {
   /** `cluster/role` */
   readonly name: string
   readonly hasSlots: boolean
@@ -41,7 +43,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'isAwayStated'
 }
 
 /** Reads a role from the store. Returns undefined if it has no `deploy`. */
-export function readDeployedRole(store: StoreReader, name: string): Role | undefined {
+export function readDeployedRole(store: StoreReader, name: string): DeployedRole | undefined {
   const files = readRoleFiles(store, name)
   const specOf = (file: Stored<ConfigRecord> | undefined): RoleSpec =>
     decodeRole(file?.record, (hash) => store.blob(hash))
@@ -78,7 +80,7 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
 }
 
 /** The roles with `deploy`, by name. */
-export function readDeployedRoles(store: StoreReader): Map<string, Role> {
+export function readDeployedRoles(store: StoreReader): Map<string, DeployedRole> {
   const names = readRoleNames(store).filter((name) => name.split('/').length === 2)
   return new Map(names.flatMap((name) => readDeployedRole(store, name) ?? []).map((role) => [role.name, role]))
 }
@@ -87,5 +89,9 @@ export const labelOf = (name: string, host: Pick<HostRecord, 'labels'>, label: s
   label === 'host' ? name : host.labels[label]
 
 /** Whether the host has the role's host labels and is not drained. The access file may still keep the role off it. */
-export const fits = (role: Pick<Role, 'hosts'>, name: string, host: Pick<HostRecord, 'labels' | 'drained'>): boolean =>
+export const fits = (
+  role: Pick<DeployedRole, 'hosts'>,
+  name: string,
+  host: Pick<HostRecord, 'labels' | 'drained'>,
+): boolean =>
   !host.drained && Object.entries(role.hosts).every(([label, value]) => labelOf(name, host, label) === String(value))

@@ -6,7 +6,7 @@ import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Tx } from '../../runtime/transact.js'
 import { firstOf } from './batch-limit.js'
-import type { Plan } from './draft.js'
+import type { DeployPlan } from './draft.js'
 import type { Fleet } from './fleet.js'
 import { FleetCache, isBarred } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
@@ -32,9 +32,9 @@ export class Scheduler implements Reconciler {
     'pin', // the host that has an instance's data
   ] as const
   /** Why instances wait, as of the newest plan. */
-  waits: Plan['waits'] = new Map()
+  waits: DeployPlan['waits'] = new Map()
   /** The roles that could be further apart, as of the newest plan of each. */
-  crowded: Plan['crowded'] = new Map()
+  crowded: DeployPlan['crowded'] = new Map()
   readonly #platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>
   readonly #scope: Scope
   readonly #electedMs: number
@@ -119,7 +119,7 @@ function writeBrake(tx: Tx, fleet: Fleet): void {
   if (!reason || !brake) tx.note({ kind: 'host', code: 'brake', text })
 }
 
-function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
+function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: DeployPlan): void {
   for (const [name, host] of fleet.hosts)
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
   for (const [path, next] of firstOf([...steps], limits.placementsPerTxn)) {

@@ -35,13 +35,13 @@ import { type LogSource, readLogPage } from './logs.js'
 import { maskOfInstance } from './masking.js'
 import { pinOf } from './pins.js'
 import { plan } from './plan.js'
-import type { Questions } from './questions.js'
+import type { AgentQuestions } from './questions.js'
 import { readDeployedRoles } from './roles.js'
 import type { Deploying } from './types.js'
 import { hostsView, placementView } from './views.js'
 
 interface Context extends Deploying {
-  readonly questions: Questions
+  readonly questions: AgentQuestions
 }
 
 /** keeper.v1.Deploy: lists and changes hosts, placements and data folders, and serves logs and job runs. */
@@ -138,7 +138,7 @@ async function placements(
 }
 
 /** Adds resource usage to the views. Processes whose agent does not answer get none. */
-export async function addUsage(questions: Questions, views: readonly PlacementView[]): Promise<void> {
+export async function addUsage(questions: AgentQuestions, views: readonly PlacementView[]): Promise<void> {
   const hosts = [...new Set(views.flatMap(({ host, pid }) => (host && pid ? [host] : [])))]
   const ask = (host: string) => questions.ask<Record<string, Used>>(host, { kind: 'usage' }).catch(() => undefined)
   const answers = new Map(await Promise.all(hosts.map(async (host) => [host, await ask(host)] as const)))

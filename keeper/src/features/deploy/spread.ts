@@ -6,7 +6,7 @@ import { getOrInsert } from '../../base/maps.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
 import type { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
-import { fits, labelOf, type Release, type Role } from './roles.js'
+import { type DeployedRole, fits, labelOf, type Release } from './roles.js'
 
 // A *preflight* is an agent's check of a program: its user, ports, artefact and command.
 
@@ -42,16 +42,16 @@ export interface Search {
 }
 
 /** A host, or why there is none. `isPending` is true if a later round may find one, such as after a preflight. */
-export type Choice =
+export type HostChoice =
   | { readonly host: string }
   | { readonly host: ''; readonly why: string; readonly cause?: ProcessCause; readonly isPending?: true }
 
 /** Chooses hosts for one role. It spreads by the labels of `place.apart`, then prefers the emptiest host. */
-export class Spread {
+export class HostChooser {
   /** The hosts that are up, have the role's host labels, and may run the role. */
   readonly candidates: readonly (readonly [string, HostRecord])[]
   readonly #fleet: Fleet
-  readonly #role: Role
+  readonly #role: DeployedRole
   readonly #loads: Map<string, Load>
   readonly #checks: HostChecks
   /** For each label of `place.apart`: the number of the role's instances on hosts with each value of the label. */
@@ -66,7 +66,7 @@ export class Spread {
   #lastWhy = ''
 
   /** All roles of a plan share `loads`. `choose` adds each instance that it places to that map. */
-  constructor(fleet: Fleet, role: Role, loads: Map<string, Load>, checks: HostChecks) {
+  constructor(fleet: Fleet, role: DeployedRole, loads: Map<string, Load>, checks: HostChecks) {
     this.#fleet = fleet
     this.#role = role
     this.#loads = loads
@@ -109,12 +109,12 @@ export class Spread {
   }
 
   /** The answer to a search that must wait for a later round. */
-  get postponed(): Choice {
+  get postponed(): HostChoice {
     return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
   }
 
   /** Chooses a host and adds the instance to its load. It prefers the machine where the instance already runs. */
-  choose(search: Search): Choice {
+  choose(search: Search): HostChoice {
     const { instance, among = () => true } = search
     const hosts = this.candidates.filter(([host]) => among(host))
     if (this.candidates.length === 0)
@@ -184,7 +184,7 @@ export class Spread {
    * Sorts hosts, best first, by the entries of `costs` in order. Memory affects the order but excludes no host, because
    * few programs use their whole limit.
    */
-  #rankHosts({ instance, release }: Search, hosts: Spread['candidates']): string[] {
+  #rankHosts({ instance, release }: Search, hosts: HostChooser['candidates']): string[] {
     const wantedBytes = release.program.limits?.memory ?? 0
     // An instance without a host may already have a live process. Its machine is then preferred.
     const machine = instance.placement?.host ? undefined : instance.holder?.machine

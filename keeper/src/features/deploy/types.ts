@@ -2,12 +2,11 @@
 
 import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
+import type { Labels } from '../../model/audience.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { HostRule } from '../access/types.js'
 import type { Platform } from '../feature.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** The secrets of processes, by their labels. */
 export interface ProcessSecrets {

@@ -2,27 +2,27 @@ import { limits } from '../../base/limits.js'
 import { instanceOf, restartReasonOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import { programOf } from '../../model/role.js'
-import type { Draft } from './draft.js'
-import type { Placed } from './fleet.js'
+import type { RoleDraft } from './draft.js'
+import type { PlacedInstance } from './fleet.js'
 import { jobFor } from './jobs.js'
 import type { Moves } from './moves.js'
 import { Restarts } from './restarts.js'
 
 /** Plans the instances of a role that may stay on their host: a new program, a new revision or a restart. Pure. */
 export class Updates {
-  readonly #draft: Draft
+  readonly #draft: RoleDraft
   readonly #moves: Moves
   readonly #restarts: Restarts
   #wentBackMs: number | undefined
 
-  constructor(draft: Draft, moves: Moves) {
+  constructor(draft: RoleDraft, moves: Moves) {
     this.#draft = draft
     this.#moves = moves
     this.#restarts = new Restarts(draft)
   }
 
   /** False also while the agent has not reported since a restore, because the program is unknown then. */
-  hasWantedProgram({ path, placement }: Placed): boolean {
+  hasWantedProgram({ path, placement }: PlacedInstance): boolean {
     const { fleet, role } = this.#draft
     const { program } = role.releaseFor(instanceOf(path))
     const isKnown = !isFromBeforeRestore(placement, fleet.storeEpoch ?? 1)
@@ -32,7 +32,7 @@ export class Updates {
   }
 
   /** Applies the first rule that fits the instance. */
-  plan(instance: Placed): void {
+  plan(instance: PlacedInstance): void {
     const draft = this.#draft
     const { fleet, role } = draft
     const { path, placement } = instance
@@ -67,7 +67,7 @@ export class Updates {
   }
 
   /** Turns an operator's restart into a move, if that spreads the role. Returns false if it restarts where it is. */
-  #movesApart(instance: Placed, restart: string): boolean {
+  #movesApart(instance: PlacedInstance, restart: string): boolean {
     const choice = this.#moves.apart(instance)
     if (!choice) return false
     const why = `${restart}, for place.apart`
@@ -78,7 +78,7 @@ export class Updates {
   }
 
   /** As `Disruption.wentBackMs`, for an instance that needs a restart for a change. */
-  #wayBackOf({ path, placement }: Placed): number | undefined {
+  #wayBackOf({ path, placement }: PlacedInstance): number | undefined {
     const { role } = this.#draft
     if (role.isReachedByRollout(instanceOf(path))) return undefined
     this.#wentBackMs ??= role.wentBackWallMs?.() ?? 0
@@ -86,7 +86,7 @@ export class Updates {
   }
 
   /** True if its changed files may come from a restored snapshot. The restart then waits for an operator. */
-  #hasRestoredFiles({ path, live, placement: { claimedWallMs } }: Placed): boolean {
+  #hasRestoredFiles({ path, live, placement: { claimedWallMs } }: PlacedInstance): boolean {
     const { fleet, role } = this.#draft
     if (claimedWallMs === undefined || fleet.nowMs - claimedWallMs >= limits.restoredFilesMs) return false
     // A session has had the snapshot's files within its TTL. They needed no restart, so a later change is the cause.
@@ -95,7 +95,7 @@ export class Updates {
   }
 
   /** Schedules a restart with `next` if the host can run it, or else a move. If no host can, nothing stops. */
-  #replace(instance: Placed, next: PlacementRecord, wentBackMs: number | undefined): void {
+  #replace(instance: PlacedInstance, next: PlacementRecord, wentBackMs: number | undefined): void {
     const draft = this.#draft
     const { host } = instance.placement
     const fitness = this.#moves.check(instance, next)
@@ -111,7 +111,7 @@ export class Updates {
   }
 
   /** Moves an instance that needs no update, if `Moves.relocationOf` finds a reason. */
-  #relocate(instance: Placed): void {
+  #relocate(instance: PlacedInstance): void {
     const draft = this.#draft
     const relocation = this.#moves.relocationOf(instance, draft.healths)
     if (!relocation) return

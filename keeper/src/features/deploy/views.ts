@@ -15,7 +15,7 @@ import type { Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
 import { type DeployedInstance, type Fleet, healthIn, isUp, readBrake, readHosts, readInstance } from './fleet.js'
 import { pinOf } from './pins.js'
-import { type Role, readDeployedRole } from './roles.js'
+import { type DeployedRole, readDeployedRole } from './roles.js'
 
 /**
  * Lists the hosts. It omits the hosts, users and folders that serve only roles which the client may not read, and
@@ -107,7 +107,7 @@ function stateOf({ placement, run, holder, stopped }: DeployedInstance, hosts: F
 }
 
 export function deployments({ member }: Platform, waitOf: Deployments['waitOf']): Deployments {
-  const instancesOf = (role: Role | undefined): DeployedInstance[] =>
+  const instancesOf = (role: DeployedRole | undefined): DeployedInstance[] =>
     role ? deployedPaths(role.name, role.count).map((path) => readInstance(member.store, path, role)) : []
   return {
     waitOf,

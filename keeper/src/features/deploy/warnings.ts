@@ -11,11 +11,15 @@ import { NOT_ADMITTED } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { decodeRole, readRole, roleOfFile } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Change, HostRights, HostRule } from '../access/types.js'
+import type { GuardedChange, HostRights, HostRule } from '../access/types.js'
 import { readAll, readHosts } from './fleet.js'
 import { fits } from './roles.js'
 
-export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, records, blob }: Change): string[] {
+export function hostWarnings(
+  store: StoreReader,
+  rule: HostRule,
+  { namespace, records, blob }: GuardedChange,
+): string[] {
   const access = records.find(({ name }) => name === ACCESS_CONFIG)
   const files = records.filter(({ name }) => roleOfFile(name) !== undefined)
   if (namespace !== DEFAULT_NAMESPACE || access?.removed || (!access && files.length === 0)) return []
@@ -46,7 +50,7 @@ export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, re
 }
 
 /** Warns of a role that gets `deploy` again while the stop of its earlier processes lasts. */
-function stillStopped(store: StoreReader, file: ConfigRecord, blob: Change['blob']): string[] {
+function stillStopped(store: StoreReader, file: ConfigRecord, blob: GuardedChange['blob']): string[] {
   const role = roleOfFile(file.name) ?? ''
   const isNew = decodeRole(file, blob).deploy && !readRole(store, role).deploy
   const isStopped = isNew && readRecord(store, DEFAULT_NAMESPACE, 'stopped', role)

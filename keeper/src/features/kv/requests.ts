@@ -24,7 +24,7 @@ import { wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 
 /** The client's identity and request id. */
-export interface Requester {
+export interface KvRequester {
   readonly principal: string
   readonly requestId?: RequestId
 }
@@ -51,7 +51,7 @@ export class KvRequests {
   }
 
   /** Runs a transaction. Read-only ones also go through the log: they are rare, and are thus ordered among writes. */
-  async txn(request: TxnRequest__Output, requester: Requester): Promise<{ txn: TxnResponse; revision: number }> {
+  async txn(request: TxnRequest__Output, requester: KvRequester): Promise<{ txn: TxnResponse; revision: number }> {
     const txn = txnFromWire(request)
     return this.#answer(txn, await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester))
   }
@@ -63,7 +63,7 @@ export class KvRequests {
 
   async leaseGrant(
     request: LeaseGrantRequest__Output,
-    requester: Requester,
+    requester: KvRequester,
   ): Promise<LeaseGrantResponse & { revision: number }> {
     const id = id64('id', request.id)
     const done = await this.#propose(
@@ -75,7 +75,7 @@ export class KvRequests {
     return { id: granted.id.toString(), ttlSeconds: granted.ttlSeconds, revision: done.revision }
   }
 
-  async leaseRevoke(id: string, requester: Requester): Promise<number> {
+  async leaseRevoke(id: string, requester: KvRequester): Promise<number> {
     const done = await this.#propose({ kind: 'leaseRevoke', keyspace: 'user', id: id64('id', id) }, requester)
     return done.revision
   }
@@ -88,11 +88,11 @@ export class KvRequests {
     return { id, ttlSeconds }
   }
 
-  async compact(revision: number, requester: Requester): Promise<void> {
+  async compact(revision: number, requester: KvRequester): Promise<void> {
     await this.#propose({ kind: 'compact', keyspace: 'user', revision }, requester)
   }
 
-  async #propose(body: CommandBody, { principal, requestId }: Requester): Promise<Done> {
+  async #propose(body: CommandBody, { principal, requestId }: KvRequester): Promise<Done> {
     const command = requestId ? { requestId, principal, body } : { principal, body }
     const result = await this.#member.propose(command)
     if (!result.ok) throw new KeeperError(result.code, result.message)
@@ -233,7 +233,7 @@ function lowWaterOf(batch: RequestBatch__Output): number {
   return Number.isSafeInteger(mark) && mark >= 0 ? mark : 0
 }
 
-async function execute(requests: KvRequests, request: Request__Output, requester: Requester): Promise<Reply> {
+async function execute(requests: KvRequests, request: Request__Output, requester: KvRequester): Promise<Reply> {
   if (request.txn) return await requests.txn(request.txn, requester)
   if (request.range) {
     const range = await requests.range(request.range)

@@ -4,7 +4,7 @@ import { type Caller, type Calls, id64, uint } from '../../session/grpc/calls.js
 import { ANONYMOUS } from '../../session/rights.js'
 import type { RequestId } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { KvRequests, type Requester } from './requests.js'
+import { type KvRequester, KvRequests } from './requests.js'
 import { watchKeys } from './watch.js'
 
 /** keeper.v1.Kv: the users' own keys, one request at a time. */
@@ -53,7 +53,7 @@ function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { re
 }
 
 /** A request with a client request id gets a pseudo-session of its own. */
-const requesterOf = ({ principal, request }: Caller): Requester => ({
+const requesterOf = ({ principal, request }: Caller): KvRequester => ({
   principal,
   ...(request && {
     requestId: { session: sessionOf(`request ${request.method} ${request.id}`), sequence: 1, lowWater: 0 },

@@ -1,5 +1,5 @@
 import type { KvEvent, KvWatchRequest__Output, KvWatchResponse } from '@keeper/proto'
-import { Changes } from '../../base/change-flag.js'
+import { ChangeFlag } from '../../base/change-flag.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { batchesBySize } from '../../base/lists.js'
@@ -29,7 +29,7 @@ export async function watchKeys(
   watch.next = firstRevision(context, request)
   const { storeEpoch } = member.status().identity
   sink.send({ revision: store.revision('user'), events: [], created: true, storeEpoch })
-  const changes = new Changes(signal)
+  const changes = new ChangeFlag(signal)
   const stop = userEvents.listen((events) => watch.onEvents(events, changes))
   signal.addEventListener('abort', stop, { once: true })
   for (;;) {
@@ -65,7 +65,7 @@ class Watch {
   }
 
   /** Sends newly applied events. If the client is slow, the watch falls back to reading the history. */
-  onEvents(events: readonly Event[], changes: Changes): void {
+  onEvents(events: readonly Event[], changes: ChangeFlag): void {
     if (!this.#synced) return
     const [first] = events
     // An empty batch means that the events must be read from the history, as after a snapshot replaced the store.

@@ -7,7 +7,7 @@ import type { ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member, MemberEntry } from '../../node/types.js'
 import { bySystem, transact } from '../../runtime/transact.js'
-import type { Founder } from '../../storage/types.js'
+import type { StoredFounder } from '../../storage/types.js'
 import { foundingRecord, readMember, viewMembers } from './records.js'
 import type { MemberAddition, MemberView } from './types.js'
 
@@ -16,7 +16,7 @@ export interface MemberChangesOptions {
   readonly random: Random
   readonly clock: Clock
   /** The configuration with which the log begins. */
-  readonly founders: readonly Founder[]
+  readonly founders: readonly StoredFounder[]
 }
 
 /**
@@ -27,7 +27,7 @@ export class MemberChanges {
   readonly #member: Member
   readonly #random: Random
   readonly #clock: Clock
-  readonly #founders: readonly Founder[]
+  readonly #founders: readonly StoredFounder[]
   #queue: Promise<unknown> = Promise.resolve()
 
   constructor({ member, random, clock, founders }: MemberChangesOptions) {

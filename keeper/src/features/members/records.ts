@@ -3,7 +3,7 @@
 import { readRecord, readRecords, type Stored } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
-import type { Founder } from '../../storage/types.js'
+import type { StoredFounder } from '../../storage/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { MemberView } from './types.js'
 
@@ -20,7 +20,7 @@ export function commonVersion(member: Member): number {
 }
 
 /** Builds the default record of a founding member that has not written its own record yet. */
-export const foundingRecord = ({ id, name, peer, folder }: Founder): MemberRecord => ({
+export const foundingRecord = ({ id, name, peer, folder }: StoredFounder): MemberRecord => ({
   v: 1,
   id,
   name,
@@ -33,7 +33,7 @@ export const foundingRecord = ({ id, name, peer, folder }: Founder): MemberRecor
 })
 
 /** The members in the Raft configuration and those being added, sorted by name. */
-export function viewMembers(member: Member, founders: readonly Founder[]): MemberView[] {
+export function viewMembers(member: Member, founders: readonly StoredFounder[]): MemberView[] {
   const records = new Map(founders.map((founder) => [founder.id, foundingRecord(founder)]))
   for (const record of readMembers(member.store)) records.set(record.id, record)
   const entries = new Map(member.memberList().map((entry) => [entry.id, entry]))

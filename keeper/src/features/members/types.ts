@@ -1,7 +1,7 @@
 import type { ClientRequest } from '../../model/records/request.js'
 import type { MemberRecord } from '../../model/records.js'
 import type { MemberEntry } from '../../node/types.js'
-import type { Founder } from '../../storage/types.js'
+import type { StoredFounder } from '../../storage/types.js'
 
 /** The fields of its record that a member writes itself. */
 export type OwnDescription = Pick<
@@ -61,6 +61,6 @@ export interface JoinAnswer {
   /** True if the member had another data folder before. It has lost what it acknowledged, and must recover. */
   readonly lostDisk: boolean
   /** The configuration with which the log begins. */
-  readonly founders: readonly Founder[]
+  readonly founders: readonly StoredFounder[]
   readonly members: readonly { readonly id: number; readonly name: string; readonly peer: string }[]
 }

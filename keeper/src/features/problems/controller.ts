@@ -22,9 +22,9 @@ import { type ClockSources, ClockSymptoms } from './clock-symptoms.js'
 import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
 import { failedRoles, mayFollowFailure } from './failed-roles.js'
-import { bounded, delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
-import type { Report } from './member-reports.js'
-import { Members, type MembersOptions } from './members.js'
+import { bounded, delayOf, keyOf, type Now, type ProblemFinding, ProblemFindings } from './findings.js'
+import type { MemberReport } from './member-reports.js'
+import { MemberPoller, type MemberPollerOptions } from './members.js'
 import { isRecoveryUnproven, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { afterRepair, sinceOf } from './recurrence.js'
@@ -32,12 +32,12 @@ import { outageOf, withReports } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources, Symptom } from './types.js'
 
-export interface ControllerOptions extends MembersOptions {
+export interface ProblemControllerOptions extends MemberPollerOptions {
   readonly platform: Platform
   readonly sources: ProblemSources & ClockSources & BackupSources
 }
 
-export const problemsController = (options: ControllerOptions): Controller => ({
+export const problemsController = (options: ProblemControllerOptions): Controller => ({
   name: 'problems',
   runsOn: 'leader',
   watches: [...new Set([...processWatches, ...clusterWatches])],
@@ -60,7 +60,7 @@ interface Write {
 }
 
 class Problems implements Reconciler {
-  readonly #options: ControllerOptions
+  readonly #options: ProblemControllerOptions
   readonly #scope: Scope
   /** When this leader's term began. */
   readonly #opened: Now
@@ -68,8 +68,8 @@ class Problems implements Reconciler {
   readonly #cluster: ClusterSymptoms
   readonly #clocks: ClockSymptoms
   readonly #profiles: ProblemProfiles
-  readonly #members: Members
-  readonly #findings = new Findings()
+  readonly #members: MemberPoller
+  readonly #findings = new ProblemFindings()
   /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
   #stored: Map<string, StoredProblem> | undefined
   /** By `keyOf`: when each record was last written. */
@@ -83,7 +83,7 @@ class Problems implements Reconciler {
   #told = new Set<Symptom['item']>()
   #hasFindings = false
 
-  constructor(options: ControllerOptions, scope: Scope) {
+  constructor(options: ProblemControllerOptions, scope: Scope) {
     const { platform, sources } = options
     this.#options = options
     this.#scope = scope
@@ -94,7 +94,7 @@ class Problems implements Reconciler {
         : [],
     )
     this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
-    this.#members = new Members(options, scope.wake)
+    this.#members = new MemberPoller(options, scope.wake)
     this.#cluster = new ClusterSymptoms(platform, sources)
     this.#clocks = new ClockSymptoms(platform, sources)
     const { member, clock } = platform
@@ -175,7 +175,7 @@ class Problems implements Reconciler {
   }
 
   /** Returns the writes for problems that open, recur, spread after a change, or concern another rollout than their record says. */
-  async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
+  async #openings(found: ReadonlyMap<string, ProblemFinding>): Promise<Write[]> {
     const { platform } = this.#options
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
@@ -229,7 +229,7 @@ class Problems implements Reconciler {
   }
 
   /** Puts the failures of the roles that the problem's processes discover before its other suspects. */
-  #withFailures(record: ProblemRecord, found: ReadonlyMap<string, Finding>): ProblemRecord {
+  #withFailures(record: ProblemRecord, found: ReadonlyMap<string, ProblemFinding>): ProblemRecord {
     const { discovers = [], suspects } = record
     const unnamed = discovers.filter(
       (role) => !suspects.some(({ action, name }) => action === FAILURE && name === role),
@@ -246,13 +246,13 @@ class Problems implements Reconciler {
   }
 
   /** It asks no member which configs the processes read, so it may say yes too often. */
-  #mayHaveSpread(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
+  #mayHaveSpread(namespace: string, before: ProblemRecord, problem: ProblemFinding['problem']): boolean {
     const { member, clock } = this.#options.platform
     return new Suspects(member.store, namespace, () => []).ofSpread(before, problem, clock.wall()).length > 0
   }
 
   /** True if the exits switched to or from out-of-memory kills, and the earlier suspect cannot be undone. */
-  #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
+  #isOtherCrash(namespace: string, before: ProblemRecord, problem: ProblemFinding['problem']): boolean {
     if (before.kind !== 'crashing' || profileKindOf(before) === profileKindOf(problem)) return false
     const [suspect] = before.suspects
     return !suspect || this.#options.sources.undoState(namespace, suspect.revision) !== 'possible'
@@ -266,7 +266,7 @@ class Problems implements Reconciler {
   }
 
   /** Updates open problems, closes resolved ones, and deletes ended ones after the relapse period. */
-  #updates(found: ReadonlyMap<string, Finding>, unreachable: ReadonlySet<string>, now: Now): Write[] {
+  #updates(found: ReadonlyMap<string, ProblemFinding>, unreachable: ReadonlySet<string>, now: Now): Write[] {
     return [...this.#records()].flatMap(([key, { namespace, record: before }]): Write[] => {
       const finding = found.get(key)
       const write = (after: ProblemRecord | undefined): Write[] => [{ namespace, before, after }]
@@ -314,7 +314,7 @@ class Problems implements Reconciler {
   }
 
   /** True if one of its processes is unhealthy in another way, whose problem has not opened yet. */
-  #awaitsSuccessor(namespace: string, record: ProblemRecord, found: ReadonlyMap<string, Finding>): boolean {
+  #awaitsSuccessor(namespace: string, record: ProblemRecord, found: ReadonlyMap<string, ProblemFinding>): boolean {
     return record.processes.some((path) => {
       const cause = this.#processes.healthOf(path)?.cause
       return cause && found.get(keyOf(namespace, { ...record, kind: kindsByCause[cause] }))?.hasLasted === false
@@ -352,7 +352,7 @@ class Problems implements Reconciler {
   }
 
   /** Returns the write that records a past loss of quorum. The new leader does it: nothing can be written sooner. */
-  #outage(reports: readonly Report[], now: Now): Write[] {
+  #outage(reports: readonly MemberReport[], now: Now): Write[] {
     // Each member notices the new leader at its next quorum check.
     const ageMs = now.at - this.#opened.at
     if (ageMs < 2 * limits.quorumCheckMs || ageMs > limits.problemNewLeaderMs) return []

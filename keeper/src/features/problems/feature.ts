@@ -17,7 +17,7 @@ import type { Feature, Platform } from '../feature.js'
 import type { BackupSources } from './backup-symptoms.js'
 import type { ClockSources } from './clock-symptoms.js'
 import { problemsController } from './controller.js'
-import { MemberReports, type Report, type ReportRequest } from './member-reports.js'
+import { type MemberReport, MemberReports, type ReportRequest } from './member-reports.js'
 import { Notices } from './notices.js'
 import { shownProblems, shownTo } from './shown.js'
 import type { ProblemSources, UndoRights, UndoState } from './types.js'
@@ -29,7 +29,7 @@ export function problemsFeature(
 ): Feature {
   const here = new MemberReports(platform, sources)
   const notices = new Notices(platform, () => here.hasSymptoms())
-  const reports = new MemberCall<ReportRequest, Report>(platform.member, 'problems.report', (asked) => {
+  const reports = new MemberCall<ReportRequest, MemberReport>(platform.member, 'problems.report', (asked) => {
     notices.asked()
     return here.report(asked)
   })

@@ -8,7 +8,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Symptom } from './types.js'
 
 /** The symptoms of one kind and role. */
-export interface Finding {
+export interface ProblemFinding {
   readonly namespace: string
   readonly problem: Omit<ProblemRecord, 'v' | 'storeEpoch' | 'suspects'>
   /** True if one of its symptoms has lasted long enough to open a problem. */
@@ -74,11 +74,11 @@ export interface Now {
 }
 
 /** Times each symptom separately, so that the brief disconnects of a rolling restart open no problem. */
-export class Findings {
+export class ProblemFindings {
   readonly #seen = new Map<string, Seen>()
 
   /** Returns the current findings by `keyOf`. Of two symptoms with the same kind and process, the first counts. */
-  of(symptoms: readonly Symptom[], now: Now): Map<string, Finding> {
+  of(symptoms: readonly Symptom[], now: Now): Map<string, ProblemFinding> {
     const present = new Map<string, Seen>()
     for (const symptom of symptoms) {
       const key = `${problemKey(symptom)} ${symptom.process ?? symptom.item ?? ''}`
@@ -103,7 +103,7 @@ function seenAgain(before: Seen | undefined, symptom: Symptom, now: Now): Seen {
 const weightOf = ({ symptom: { facts = {} } }: Seen): number =>
   facts.config?.wanted ?? facts.rollout ?? facts.errors ?? Math.max(facts.lagMs ?? 0, facts.stallMs ?? 0)
 
-function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
+function findingOf(all: readonly [Seen, ...Seen[]], now: Now): ProblemFinding {
   const lasted = all.filter(
     ({ symptom: { kind, seenMs }, firstAt, firstSeenMs }) =>
       // A sampled symptom (`seenMs`) lasts from its first sample to its newest, so a single sample opens no problem.
@@ -143,7 +143,7 @@ function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
  * Keeps the worst `problemsMax` findings, and adds one that reports the truncation. If a specific member is low on
  * disk, it drops the general low-disk alarm.
  */
-export function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
+export function bounded(found: Map<string, ProblemFinding>, now: Now): Map<string, ProblemFinding> {
   if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
     found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))
   if (found.size <= limits.problemsMax) return found

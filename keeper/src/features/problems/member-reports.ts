@@ -15,7 +15,7 @@ export interface ReportRequest {
   readonly counted: readonly string[]
 }
 
-export interface Report {
+export interface MemberReport {
   readonly member: string
   readonly symptoms: readonly Symptom[]
   /** By `namespace name role`: the number of this member's processes that read the config. */
@@ -60,7 +60,7 @@ export class MemberReports {
     return this.own(0).length + this.#ofTokens().length + this.#sources.rows.here({ onlyFaulty: true }).length > 0
   }
 
-  report({ counted }: ReportRequest): Report {
+  report({ counted }: ReportRequest): MemberReport {
     const { memberName: member, quorum } = this.#platform
     // The 0 leaves out a lost quorum. The leader learns of that from `outage`.
     const own = this.own(0).map(({ kind, subject, role, reason, sinceMs }) => ({
@@ -91,7 +91,7 @@ export class MemberReports {
     }))
   }
 
-  #readersOf(counted: readonly string[]): Pick<Report, 'readers' | 'appliedByHttp'> {
+  #readersOf(counted: readonly string[]): Pick<MemberReport, 'readers' | 'appliedByHttp'> {
     const readers: Record<string, number> = {}
     const appliedByHttp: Record<string, number> = {}
     for (const config of counted) {

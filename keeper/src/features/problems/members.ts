@@ -6,33 +6,33 @@ import type { LiveRow } from '../../model/status/row.js'
 import type { MemberCall } from '../../runtime/member-call.js'
 import type { Platform } from '../feature.js'
 import type { Rows } from '../processes/types.js'
-import type { Report, ReportRequest } from './member-reports.js'
+import type { MemberReport, ReportRequest } from './member-reports.js'
 import type { Notices } from './notices.js'
 
 interface Asked {
-  readonly answers: readonly Report[]
+  readonly answers: readonly MemberReport[]
   /** The rows that show a fault. */
   readonly rows: readonly LiveRow[]
   /** The names of the members that did not answer. */
   readonly unreachable: readonly string[]
 }
 
-export interface MembersOptions {
+export interface MemberPollerOptions {
   readonly platform: Pick<Platform, 'member'>
   readonly sources: { readonly rows: Rows }
-  readonly reports: MemberCall<ReportRequest, Report>
+  readonly reports: MemberCall<ReportRequest, MemberReport>
   readonly notices: Notices
 }
 
-export class Members {
+export class MemberPoller {
   readonly #platform: Pick<Platform, 'member'>
-  readonly #reports: MemberCall<ReportRequest, Report>
+  readonly #reports: MemberCall<ReportRequest, MemberReport>
   readonly #rows: Rows
   /** True if a member has sent a notice, or had something to say when it was last asked. */
   #haveNews = true
 
   /** `wake` asks for a round. */
-  constructor({ platform, reports, sources, notices }: MembersOptions, wake: () => void) {
+  constructor({ platform, reports, sources, notices }: MemberPollerOptions, wake: () => void) {
     this.#platform = platform
     this.#reports = reports
     this.#rows = sources.rows

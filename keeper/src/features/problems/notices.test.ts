@@ -3,7 +3,7 @@ import { limits } from '../../base/limits.js'
 import { scopeOf } from '../../runtime/testing/scope.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
-import { Members } from './members.js'
+import { MemberPoller } from './members.js'
 import { Notices } from './notices.js'
 
 const settle = () => new Promise((resolve) => setImmediate(resolve))
@@ -26,7 +26,7 @@ function pair() {
   }
   const platform = { member: members[0], clock }
   const sources = { rows: { gather: async () => ({ rows: [], silent: [] }) } }
-  const asker = new Members({ platform, reports, sources, notices: leader }, () => seen.wakes++)
+  const asker = new MemberPoller({ platform, reports, sources, notices: leader }, () => seen.wakes++)
   const looking = follower.open(scopeOf(members[1], undefined, clock))
   async function round(needsEvidence = false) {
     clock.advance(limits.problemIdleCheckMs)

@@ -1,7 +1,7 @@
 /** The beginning and the suspects of a problem that comes back. */
 
 import type { ProblemRecord, Suspect } from '../../model/records/problem.js'
-import type { Finding } from './findings.js'
+import type { ProblemFinding } from './findings.js'
 import type { Suspects } from './suspects.js'
 
 /**
@@ -11,7 +11,7 @@ import type { Suspects } from './suspects.js'
 export function afterRepair(
   finder: Suspects,
   before: ProblemRecord,
-  problem: Finding['problem'],
+  problem: ProblemFinding['problem'],
   nowMs: number,
 ): ProblemRecord | undefined {
   const {
@@ -31,7 +31,7 @@ export function afterRepair(
 /** When a problem began. One that came back began after its end, and none began before one of its new suspects. */
 export function sinceOf(
   before: ProblemRecord | undefined,
-  problem: Finding['problem'],
+  problem: ProblemFinding['problem'],
   added: readonly Suspect[],
   nowMs: number,
 ): number {

@@ -5,13 +5,13 @@ import { everything, readMemberName } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
 import { roleOfFile } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Report } from './member-reports.js'
+import type { MemberReport } from './member-reports.js'
 import type { Symptom } from './types.js'
 
 /** Adds the members' own symptoms. Also returns the configs whose readers they must count in the next round. */
 export function withReports(
   found: readonly Symptom[],
-  reports: readonly Report[],
+  reports: readonly MemberReport[],
 ): { symptoms: Symptom[]; counted: string[] } {
   const counted = new Set<string>()
   const symptoms = found.flatMap((symptom): Symptom[] => {
@@ -41,7 +41,7 @@ export function withReports(
 /** Returns the leaderless period that ended with this leader's election, from the member that saw it longest. */
 export function outageOf(
   store: StoreReader,
-  reports: readonly Report[],
+  reports: readonly MemberReport[],
   ledSinceMs: number,
 ): { sinceMs: number; untilMs: number; silent: string[] } | undefined {
   const [longest] = reports

@@ -2,6 +2,7 @@
 
 import type { ProcessUsage } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import type { Labels } from '../../model/audience.js'
 import { type ErrorReport, latestOf, rateOf, rateOfShare, reportOfShares } from '../../model/error-periods.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -18,8 +19,6 @@ import type { LedgerEntry } from '../../session/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { changedValuesOf, deliveryOf, unappliedOf } from './deliveries.js'
-
-type Labels = Readonly<Record<string, string>>
 
 export interface RowMakerOptions extends Pick<Platform, 'member' | 'clock'> {
   /** The newest sample of a process, as clients get it. */

@@ -2,6 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import type { Labels } from '../../model/audience.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
@@ -18,8 +19,6 @@ import type { LedgerEntry } from '../../session/types.js'
 import type { Platform } from '../feature.js'
 import { RowMaker, type RowMakerOptions } from './row-maker.js'
 import type { GatheredRows, Rows } from './types.js'
-
-type Labels = Readonly<Record<string, string>>
 
 export interface RowsOptions extends Pick<Platform, 'member' | 'clock'>, Pick<RowMakerOptions, 'usageOf'> {
   readonly hub: Pick<SessionHub, 'sessions' | 'remoteSessions'>

@@ -20,7 +20,7 @@ import { CanaryWatch } from './canary-profiles.js'
 import { type Evaluation, evaluate, type LeaderView } from './role-watch.js'
 import type { Deployments } from './types.js'
 
-export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
+export interface RolloutControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
   readonly configs: RolloutConfigs
   readonly rows: Rows
   readonly deployments: Deployments
@@ -42,12 +42,12 @@ const namespace = DEFAULT_NAMESPACE
  * the term and on the revision of the rollout that was evaluated.
  */
 export class RolloutSteps implements Reconciler {
-  readonly #options: ControllerOptions
+  readonly #options: RolloutControllerOptions
   readonly #scope: Scope
   /** By rollout. A new leader begins anew, and so watches the step again. */
   readonly #watched = new Map<string, Watched>()
 
-  constructor(options: ControllerOptions, scope: Scope) {
+  constructor(options: RolloutControllerOptions, scope: Scope) {
     this.#options = options
     this.#scope = scope
   }
@@ -153,7 +153,7 @@ function advance(tx: Tx, rollout: Rollout, evaluated: readonly Evaluation[]): vo
 }
 
 /** Publishes parked change sets once the rollout or hold that they wait for (`behind`) has ended, oldest first. */
-export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({
+export const waitingChanges = ({ member: { store }, configs }: RolloutControllerOptions): Controller => ({
   name: 'waiting change sets',
   runsOn: 'leader',
   watches: ['rollout', 'pending', 'hold', 'paused'],

@@ -5,10 +5,10 @@ import { readRollouts } from '../../model/rollout/record.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Feature, Platform } from '../feature.js'
-import { type ControllerOptions, RolloutSteps, waitingChanges } from './controller.js'
+import { type RolloutControllerOptions, RolloutSteps, waitingChanges } from './controller.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 
-export interface RolloutOptions extends Omit<ControllerOptions, keyof Platform> {
+export interface RolloutOptions extends Omit<RolloutControllerOptions, keyof Platform> {
   readonly watchProgress: ServiceContext['watchProgress']
 }
 

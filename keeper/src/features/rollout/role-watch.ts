@@ -11,14 +11,14 @@ import { type Troubled, troubledOf } from '../../model/status/read.js'
 import type { Examination, Judged } from '../../model/verdict/examination.js'
 import type { Harm } from '../../model/verdict/harm.js'
 import type { Scene, Terms } from '../../model/verdict/look.js'
-import { type Finding, runsNothing, type Sighting, type Witness } from '../../model/verdict/types.js'
+import { runsNothing, type Sighting, type VerdictFinding, type Witness } from '../../model/verdict/types.js'
 import { saying } from '../../model/verdict/verdict.js'
 import type { CanaryPair } from '../telemetry/types.js'
 import { pairOf } from './canary-profiles.js'
 import type { Deployments } from './types.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
-export interface Progress {
+export interface RolloutProgress {
   /** The step that these figures describe. */
   readonly step: number
   readonly have: number
@@ -36,11 +36,11 @@ export interface Progress {
 }
 
 /** What the leader adds to the record of a role. */
-export type LeaderView = Progress & { readonly profiles?: CanaryProfiles }
+export type LeaderView = RolloutProgress & { readonly profiles?: CanaryProfiles }
 
 export interface Evaluation {
   readonly role: string
-  readonly progress: Progress
+  readonly progress: RolloutProgress
   /** The role's record at the end of its step, and after sick processes have moved into the step. */
   readonly over: RoleRollout | undefined
   readonly swapped: RoleRollout | undefined
@@ -48,7 +48,7 @@ export interface Evaluation {
   readonly pair: CanaryPair | undefined
 }
 
-export interface Round extends Scene {
+export interface RolloutRound extends Scene {
   readonly rollout: Rollout
   readonly deployments: Deployments
   /** False while a keeper has not yet sent its rows. */
@@ -60,7 +60,7 @@ const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 
 /** `outside` is what speaks against the change in other roles. */
-export function evaluate(examination: Examination, part: RoleRollout, round: Round, outside: Harm): Evaluation {
+export function evaluate(examination: Examination, part: RoleRollout, round: RolloutRound, outside: Harm): Evaluation {
   const { rollout, deployments, statuses } = round
   const { role, step } = part
   const watchMs = watchOf(part)
@@ -124,7 +124,7 @@ export const UNKNOWN_RATE = -1
 
 const shownRate = (counts: RequestCounts | undefined): number => (counts?.all ? rateOf(counts) : UNKNOWN_RATE)
 
-function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, round: Round): Sighting[] {
+function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, round: RolloutRound): Sighting[] {
   const { rollout, rows, deployments, statuses } = round
   const pathsOf = (names: readonly string[] = []): Set<string> => new Set(names.map((name) => `${role}/${name}`))
   const [named, earlier] = [pathsOf(turns.flat()), pathsOf(turns.slice(0, Math.max(0, step - 1)).flat())]
@@ -148,14 +148,14 @@ function sightingsOf({ role, turns, step, stepWallMs, restarts }: RoleRollout, r
 const haltOf = ({ record }: Rollout, all: readonly Witness[]): Partial<Judged> =>
   record.neverGoesBack ? { doubted: saying(all, 'against').map(({ instance }) => instance) } : {}
 
-const braking = (why: string, all: readonly Witness[]): Finding => ({
+const braking = (why: string, all: readonly Witness[]): VerdictFinding => ({
   cause: 'brake',
   reason: `${why}; \`keeper control lift-brakes\` goes on without them`,
   isDoubt: true,
   doubted: all.filter(isSilent).map(({ instance }) => instance),
 })
 
-function delayOf(isComplete: boolean, fetching: readonly string[]): Finding | undefined {
+function delayOf(isComplete: boolean, fetching: readonly string[]): VerdictFinding | undefined {
   if (!isComplete) return { cause: 'arriving', reason: 'waits for the reports of keepers and agents' }
   return fetching[0] ? { cause: 'arriving', reason: `waits for the artefact on ${briefList(fetching)}` } : undefined
 }
@@ -181,7 +181,7 @@ function brakeOf({ passedOver = 0 }: RoleRollout, witnesses: readonly Witness[])
   return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${briefList(silent)})`
 }
 
-function afterStep(part: RoleRollout, all: readonly Witness[], progress: Required<Progress>): RoleRollout {
+function afterStep(part: RoleRollout, all: readonly Witness[], progress: Required<RolloutProgress>): RoleRollout {
   const { silent, judged } = progress
   const canary = part.step > 0 ? judged.canary : undefined
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')

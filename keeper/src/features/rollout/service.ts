@@ -18,7 +18,7 @@ import type { Actor } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
-import { type LeaderView, type Progress, UNKNOWN_RATE } from './role-watch.js'
+import { type LeaderView, type RolloutProgress, UNKNOWN_RATE } from './role-watch.js'
 import { isAcceptable, listWatches, type WatchProgressOf, writeAccepted } from './watches.js'
 
 export interface ServiceContext extends Actor {
@@ -139,7 +139,7 @@ function viewOf(
 }
 
 /** The role's record once an operator lets it go on without the processes that halt it. */
-function goingOn(part: RoleRollout, { braked, silent, judged }: Progress): RoleRollout {
+function goingOn(part: RoleRollout, { braked, silent, judged }: RolloutProgress): RoleRollout {
   // A brake excuses only silence. What its processes do with the change when they are back still counts.
   if (braked) return { ...part, passedOver: silent }
   return { ...part, excused: [...new Set([...(part.excused ?? []), ...(judged?.doubted ?? [])])] }

@@ -10,14 +10,14 @@ import type { Rights } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { readExits, selectEnded } from './exits.js'
 import { Offers } from './offers.js'
-import { Stacks } from './stacks.js'
+import { StackFetcher } from './stacks.js'
 import type { StacksContext, StacksOptions } from './types.js'
 
 /** Serves stack traces of hung processes, and the exit history of instances. */
 export function stacksFeature(platform: Platform, options: StacksOptions): Feature {
   const context = { ...platform, ...options }
   const offers = new Offers(platform)
-  const stacks = new Stacks(context, offers)
+  const stacks = new StackFetcher(context, offers)
   const handlers = (calls: Pick<Calls, 'unary'>): StacksHandlers => ({
     Take: calls.unary(async ({ target }, { rights, signal }) => {
       await platform.quorum.read({ orOld: true, signal })
@@ -55,7 +55,7 @@ export function stacksFeature(platform: Platform, options: StacksOptions): Featu
 /** A target's instances that the client may profile. Instances that are known to hang come first. */
 async function ranked(
   { member: { store }, quorum }: StacksContext,
-  stacks: Stacks,
+  stacks: StackFetcher,
   target: string,
   rights: Rights,
 ): Promise<string[]> {

@@ -22,7 +22,7 @@ const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
  * Gets the stack of a process through its session or through its offer, whichever answers first. An offer is a long
  * poll that a process with a blocked event loop keeps open at some member.
  */
-export class Stacks {
+export class StackFetcher {
   readonly #context: StacksContext
   readonly #offers: Offers
   /** Asks a member for a stack. Without a request, the member lists the instances that offer a stack. */

@@ -119,14 +119,14 @@ export class Archive {
   }
 
   /** The newest profiles of a target from before a revision; none for revision 0. */
-  async before(filter: ProfileFilter, revision: number): Promise<Baselines> {
+  async before(filter: ProfileFilter, revision: number): Promise<BaselineProfiles> {
     if (revision === 0) return { before: [], unreachableMembers: [] }
     const { profiles, unreachableMembers } = await this.list(filter, revision)
     return await this.asBaselines(profiles.slice(0, limits.pastProfilesMax), unreachableMembers)
   }
 
   /** Reads profiles that were found while `silent` members did not answer. One may be given several times. */
-  async asBaselines(profiles: readonly KeptProfile[], silent: readonly string[]): Promise<Baselines> {
+  async asBaselines(profiles: readonly KeptProfile[], silent: readonly string[]): Promise<BaselineProfiles> {
     const { found, unreachable } = await this.read(profiles.map(({ id }) => id))
     return {
       before: profiles
@@ -254,7 +254,7 @@ export class Archive {
   }
 }
 
-export interface Baselines {
+export interface BaselineProfiles {
   readonly before: ProcessProfile[]
   readonly unreachableMembers: string[]
 }

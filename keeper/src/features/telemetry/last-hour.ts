@@ -6,8 +6,8 @@ import { limits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Sample } from '../../model/samples.js'
 import type { Session } from '../../session/stream/session.js'
-import { type SavedSeries, Series, type Start } from './series.js'
-import type { HourPart, KnownConfig, Loss } from './types.js'
+import { InstanceSeries, type SavedSeries, type Start } from './series.js'
+import type { HourPart, KnownConfig, SampleLoss } from './types.js'
 
 export interface LastHourOptions {
   readonly clock: Clock
@@ -23,7 +23,7 @@ interface Seen {
 }
 
 interface InstanceHistory extends Seen {
-  readonly series: Series
+  readonly series: InstanceSeries
   session: Session | undefined
 }
 
@@ -37,7 +37,7 @@ interface Header {
   readonly names: number
   /** True if the keeper saved the file at shutdown, so that no later sample is missing. */
   readonly isFinal: boolean
-  readonly losses: readonly Loss[]
+  readonly losses: readonly SampleLoss[]
 }
 
 type SavedHistory = Seen & SavedSeries & { readonly path: string }
@@ -58,7 +58,7 @@ export class LastHour {
   /** The instances without a session here, with their sizes, least recently seen first. */
   readonly #idle = new Map<string, number>()
   #idleBytes = 0
-  #losses: readonly Loss[] = []
+  #losses: readonly SampleLoss[] = []
 
   constructor(options: LastHourOptions) {
     this.#options = options
@@ -89,7 +89,7 @@ export class LastHour {
   }
 
   /** Records that samples are gone; by default, those of this member's whole hour. */
-  lost(cause: Loss['cause'], more: Partial<Loss> = {}): void {
+  lost(cause: SampleLoss['cause'], more: Partial<SampleLoss> = {}): void {
     const { clock, memberName: member } = this.#options
     const loss = { cause, member, fromMs: clock.wall() - limits.seriesMs, untilMs: clock.wall(), ...more }
     // Keep only the newest loss caused by the memory limit.
@@ -203,7 +203,7 @@ export class LastHour {
     return clock.wall() - clock.monotonic()
   }
 
-  #recentLosses(): Loss[] {
+  #recentLosses(): SampleLoss[] {
     return this.#losses.filter(({ untilMs }) => this.#options.clock.wall() - untilMs < limits.seriesMs)
   }
 
@@ -230,7 +230,13 @@ export class LastHour {
   #change(path: string, change: (history: InstanceHistory) => void): void {
     const now = this.#options.clock.monotonic()
     const known = this.#histories.get(path)
-    const history = known ?? { series: new Series(), session: undefined, configs: [], configsAt: now, seenAt: now }
+    const history = known ?? {
+      series: new InstanceSeries(),
+      session: undefined,
+      configs: [],
+      configsAt: now,
+      seenAt: now,
+    }
     change(history)
     if (this.#idle.has(path)) this.#forget(path)
     this.#histories.set(path, history)

@@ -5,7 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import type { Rights } from '../../session/rights.js'
-import { type Archive, type Baselines, type InRange, infoOf, type ProfileFilter, readerOf } from './archive.js'
+import { type Archive, type BaselineProfiles, type InRange, infoOf, type ProfileFilter, readerOf } from './archive.js'
 import { isOfIncident, type KeptProfile } from './kept-profiles.js'
 import type { MergeJob } from './merge-thread.js'
 import type { Merges } from './merges.js'
@@ -30,7 +30,7 @@ export interface MergeRequest {
   readonly withPprof: boolean
 }
 
-const none: Baselines = { before: [], unreachableMembers: [] }
+const none: BaselineProfiles = { before: [], unreachableMembers: [] }
 
 export class LookingBack {
   readonly #archive: Archive
@@ -117,7 +117,11 @@ export class LookingBack {
     }
   }
 
-  async #baselinesOf(one: KeptProfile, { beforeRevision, compare }: OneRequest, rights: Rights): Promise<Baselines> {
+  async #baselinesOf(
+    one: KeptProfile,
+    { beforeRevision, compare }: OneRequest,
+    rights: Rights,
+  ): Promise<BaselineProfiles> {
     const { instance, kind = 'cpu', wallMs, purpose, pair = '' } = one
     const filter = { target: roleOf(instance), kind, ...readerOf(rights) } as const
     if (!compare && kind !== 'cpu') return none
@@ -133,7 +137,7 @@ export class LookingBack {
   }
 
   /** What each process had before its peak. For an incident of one that has no other state, its role's stands in. */
-  async #earlierStates(peaks: readonly Peak[], filter: ProfileFilter): Promise<Baselines> {
+  async #earlierStates(peaks: readonly Peak[], filter: ProfileFilter): Promise<BaselineProfiles> {
     const baseOf = async ({ peak, base }: Peak): Promise<KeptProfile> => {
       if (base || !isOfIncident(peak)) return base ?? peak
       const { profiles } = await this.#archive.list({ ...filter, target: roleOf(peak.instance) }, peak.revision + 1)

@@ -24,15 +24,15 @@ export interface MergeJob {
   readonly comments: readonly string[]
 }
 
-export interface Merged {
+export interface MergedProfiles {
   /** For each file of the job. */
   readonly outcomes: readonly ('merged' | 'other-language' | 'unreadable')[]
   readonly profile?: Uint8Array
   readonly pprof?: Uint8Array
 }
 
-function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): Merged {
-  const outcomes: Merged['outcomes'][number][] = []
+function merge({ files, withProfile, withPprof, kept, comments }: MergeJob): MergedProfiles {
+  const outcomes: MergedProfiles['outcomes'][number][] = []
   const sum = new PprofSum()
   let isNode: boolean | undefined
   // One file at a time is in memory.

@@ -4,7 +4,7 @@ import type { SeriesResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { FinalStateRecord } from '../../model/records/process.js'
-import type { HourPart, KnownConfig, Loss } from './types.js'
+import type { HourPart, KnownConfig, SampleLoss } from './types.js'
 
 export interface LastConfigs {
   readonly configs: readonly KnownConfig[]
@@ -68,7 +68,7 @@ function lastConfigs({ parts, final }: HourSources): LastConfigs {
 }
 
 /** Returns the periods in which a member lost samples, except those that other samples fully cover. */
-function lossesOf({ parts, nowMs }: HourSources): Loss[] {
+function lossesOf({ parts, nowMs }: HourSources): SampleLoss[] {
   const oldestMs = nowMs - limits.seriesMs
   // Every member reports a removal.
   const distinct = groupBy(
@@ -81,7 +81,7 @@ function lossesOf({ parts, nowMs }: HourSources): Loss[] {
 }
 
 /** Whether one member's samples span the whole period of the loss without a gap. */
-function covers({ points, kept }: HourPart, { member, cause, fromMs, untilMs }: Loss, oldestMs: number): boolean {
+function covers({ points, kept }: HourPart, { member, cause, fromMs, untilMs }: SampleLoss, oldestMs: number): boolean {
   // A member that crashed cannot cover its own loss.
   if (cause === 'crash' && kept?.member === member) return false
   const first = points.findLastIndex(({ wallMs }) => wallMs <= Math.max(fromMs, oldestMs + GAP_MS))

@@ -4,7 +4,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Shares } from '../../base/shares.js'
 import { threadFile } from '../../base/thread-file.js'
-import type { Merged, MergeJob } from './merge-thread.js'
+import type { MergedProfiles, MergeJob } from './merge-thread.js'
 
 const tooMany = (): KeeperError =>
   new KeeperError('E_TOO_MANY', `${limits.mergesWaitingMax} merges of profiles wait at this keeper: try again`)
@@ -23,7 +23,7 @@ export class Merges {
   }
 
   /** `load` runs only when it is this merge's turn. Rejects with E_TOO_MANY, E_TOO_LARGE, or the signal's reason. */
-  run(principal: string, load: () => Promise<MergeJob>, signal: AbortSignal): Promise<Merged> {
+  run(principal: string, load: () => Promise<MergeJob>, signal: AbortSignal): Promise<MergedProfiles> {
     return this.#waiting.run(principal, limits.mergesWaitingMax, tooMany, () => {
       const merged = this.#last.then(async () => {
         signal.throwIfAborted()
@@ -34,7 +34,7 @@ export class Merges {
     })
   }
 
-  #inThread(job: MergeJob, signal: AbortSignal): Promise<Merged> {
+  #inThread(job: MergeJob, signal: AbortSignal): Promise<MergedProfiles> {
     const worker = new Worker(threadFile(import.meta.url, 'merge-thread'), {
       workerData: job,
       transferList: job.files.map(({ pprof }) => pprof.buffer),
@@ -43,7 +43,7 @@ export class Merges {
     const end = (): void => void worker.terminate()
     const cancel = this.#clock.setTimer(limits.mergeMs, end)
     signal.addEventListener('abort', end)
-    return new Promise<Merged>((resolve, reject) => {
+    return new Promise<MergedProfiles>((resolve, reject) => {
       worker.once('message', resolve)
       worker.once('error', (error: NodeJS.ErrnoException) => error.code !== 'ERR_WORKER_OUT_OF_MEMORY' && reject(error))
       worker.once('exit', () => reject(signal.aborted ? signal.reason : tooLarge()))

@@ -6,7 +6,7 @@ import { limits } from '../../base/limits.js'
 import { dated, type ReadProfile, readCaptured } from '../../base/profile/pprof.js'
 import { pprofBetween } from '../../base/profile/pprof-sum.js'
 import { packProfile } from '../../base/profile/profile.js'
-import { type Frame, wholeOf } from '../../base/profile/ranking.js'
+import { type StackFrame, wholeOf } from '../../base/profile/ranking.js'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -16,7 +16,7 @@ import type { CaptureRequest, Captures } from './captures.js'
 import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
 
 /** `ProcessProfile` as JSON: the profiles are in base64. */
-export type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
+export type EncodedProfile = Omit<ProcessProfile, 'profile' | 'pprof'> & {
   readonly profile?: string
   readonly pprof?: string
   readonly pauseMs?: number
@@ -35,7 +35,7 @@ export class Profiles {
   readonly #captures: Captures
   readonly #kept: KeptProfiles
   readonly #maskOf: (path: string) => Masking
-  readonly #take: MemberCall<CaptureRequest, Taken>
+  readonly #take: MemberCall<CaptureRequest, EncodedProfile>
 
   constructor(platform: Platform, captures: Captures, kept: KeptProfiles, maskOf: (path: string) => Masking) {
     this.#platform = platform
@@ -54,7 +54,7 @@ export class Profiles {
   }
 
   /** Profiles a process that is connected to this member, and stores the profile. Never rejects. */
-  async takeHere(request: CaptureRequest): Promise<Taken> {
+  async takeHere(request: CaptureRequest): Promise<EncodedProfile> {
     const { instance, background } = request
     const { store } = this.#platform.member
     const version = readRecord(store, DEFAULT_NAMESPACE, 'instance', instance)?.record.identity.version ?? ''
@@ -109,14 +109,14 @@ export class Profiles {
 function masked(read: ReadProfile, masking: Masking): ReadProfile {
   if (!masking || masking instanceof KeeperError) return read
   const frames = read.profile.frames.map(
-    ([name, file, ...place]): Frame => [masking.whole(name), masking.whole(file), ...place],
+    ([name, file, ...place]): StackFrame => [masking.whole(name), masking.whole(file), ...place],
   )
   if (isDeepStrictEqual(frames, read.profile.frames)) return read
   const profile = { ...read.profile, frames }
   return { profile, pprof: pprofOf(profile) }
 }
 
-export const viewOf = ({ profile = '', pprof = '', ...rest }: Taken): ProcessProfile => ({
+export const viewOf = ({ profile = '', pprof = '', ...rest }: EncodedProfile): ProcessProfile => ({
   ...rest,
   pprof: Buffer.from(pprof, 'base64'),
   profile: Buffer.from(profile, 'base64'),

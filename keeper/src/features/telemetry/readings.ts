@@ -1,9 +1,9 @@
 import type { MetricReading__Output, Sample__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { p99Of, type Reading, type Readings } from '../../model/samples.js'
+import { type MetricReadings, p99Of, type Reading } from '../../model/samples.js'
 
 /** The valid metrics of a sample. The input is untrusted. */
-export const readReadings = ({ readings }: Pick<Sample__Output, 'readings'>): Readings =>
+export const readReadings = ({ readings }: Pick<Sample__Output, 'readings'>): MetricReadings =>
   Object.fromEntries(
     readings.slice(0, limits.readingsMax).flatMap((given): [string, Reading][] => {
       const reading = readOne(given)
@@ -82,7 +82,7 @@ export function mergeSums(into: Record<string, MetricSum>, from: Readonly<Record
 export const isHistogram = ({ buckets }: MetricSum): boolean => Object.keys(buckets).length > 0
 
 /** Reduces each metric of one sample to one number, as `shownMetrics` does. */
-export function shownReadings(readings: Readings): Record<string, number> {
+export function shownReadings(readings: MetricReadings): Record<string, number> {
   const sums: Record<string, MetricSum> = {}
   for (const [name, reading] of Object.entries(readings)) addReading(sums, name, reading)
   return shownMetrics(sums)

@@ -3,7 +3,7 @@
 import type { MetricReading__Output } from '@keeper/proto'
 import { rateOf, sumOf, withPeriod } from '../../model/error-periods.js'
 import { type ErrorSelectors, keyOfSelectors } from '../../model/role.js'
-import type { Readings } from '../../model/samples.js'
+import type { MetricReadings } from '../../model/samples.js'
 import { workingSince } from '../../session/stream/row.js'
 import type { Session } from '../../session/stream/session.js'
 
@@ -38,7 +38,7 @@ export function countRequests(session: Session, { selectors, readings, faults, a
 }
 
 /** The metric `errors`, for `keeper ps` and `history`. Requests before the last sample may be of another revision. */
-export function errorReadingOf({ requests, samples }: Session): Readings {
+export function errorReadingOf({ requests, samples }: Session): MetricReadings {
   const counts = sumOf(requests?.periods.filter(({ fromMs }) => fromMs >= (samples?.at ?? 0)) ?? [])
   return counts.all > 0 ? { errors: { value: rateOf(counts) } } : {}
 }

@@ -20,7 +20,7 @@ export interface Start {
   readonly at: number
 }
 
-/** The JSON form of a `Series`. NaN is stored as null. */
+/** The JSON form of a `InstanceSeries`. NaN is stored as null. */
 export interface SavedSeries {
   /** Releases before 0.14.0 saved no figures of the runtime. */
   readonly columns: Readonly<Partial<Record<Field, readonly (number | null)[]>>>
@@ -33,7 +33,7 @@ export interface SavedSeries {
  * The last hour of one instance: five minutes of raw samples, the rest downsampled to minutes. Times are monotonic.
  * The storage is columnar, because an object for each point takes three times the memory.
  */
-export class Series {
+export class InstanceSeries {
   /** The name of the process's first metric. Only this metric has a history. */
   metric: string | undefined
   /** Oldest first. The last one may be older than the hour. */

@@ -6,13 +6,13 @@ import { makeShop } from '../config/testing/shop.js'
 import { eventsAfter } from '../timeline/timeline.js'
 import { readReadings, shownMetrics } from './readings.js'
 import { mergeRevisions, RevisionSums } from './revisions.js'
-import { Series } from './series.js'
+import { InstanceSeries } from './series.js'
 import { SlowNotes } from './slow.js'
 
 const sample = (cpu, metrics = {}) => ({ cpu, rssBytes: cpu * 1_000, lagUs: cpu * 2, stallUs: cpu * 3, metrics })
 
 test('an hour of a process is kept: five minutes as it came, the rest by minutes', () => {
-  const series = new Series()
+  const series = new InstanceSeries()
   for (let at = 0; at <= 360; at++) series.add(sample(at), at * 10_000)
   const all = series.all()
   expect(all.slice(-31).map(({ cpu }) => cpu)).toEqual(Array.from({ length: 31 }, (_, at) => 330 + at))

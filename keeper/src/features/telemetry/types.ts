@@ -14,7 +14,7 @@ export const orderKinds = {
 } as const
 
 /** A period in which a member may have lost samples: see SeriesLoss in telemetry.proto. */
-export interface Loss {
+export interface SampleLoss {
   readonly member: string
   readonly fromMs: number
   readonly untilMs: number
@@ -48,7 +48,7 @@ export interface HourPart {
     readonly starts: readonly { readonly id: string; readonly wallMs: number }[]
     readonly configs: readonly KnownConfig[]
     readonly configsMs: number
-    readonly losses: readonly Loss[]
+    readonly losses: readonly SampleLoss[]
   }
 }
 

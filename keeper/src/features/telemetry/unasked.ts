@@ -9,7 +9,7 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import { type Background, ofKind } from './captures.js'
-import { type Profiles, type Taken, takeTimeoutMs } from './profiles.js'
+import { type EncodedProfile, type Profiles, takeTimeoutMs } from './profiles.js'
 import { mayBeGo, runtimeOf } from './runtimes.js'
 import { switchedOff } from './switch.js'
 import type { ProfileKind } from './types.js'
@@ -31,7 +31,7 @@ export class UnaskedProfiles {
   readonly #options: UnaskedOptions
   /** How long the last of these profiles paused a process. */
   readonly #pauses = new WeakMap<Session, number>()
-  readonly #take: MemberCall<UnaskedRequest, Taken>
+  readonly #take: MemberCall<UnaskedRequest, EncodedProfile>
 
   constructor(options: UnaskedOptions) {
     this.#options = options
@@ -46,7 +46,7 @@ export class UnaskedProfiles {
   }
 
   /** Like `takeHere`, at the member of the process. */
-  async take(request: UnaskedRequest): Promise<Taken> {
+  async take(request: UnaskedRequest): Promise<EncodedProfile> {
     const { instance } = request
     return await this.#take
       .memberOf(instance, request, takeTimeoutMs(request))
@@ -54,7 +54,7 @@ export class UnaskedProfiles {
   }
 
   /** Takes and stores a profile of a process here. Never rejects: the result has an `id` or an `error`. */
-  async takeHere({ instance, kind, seconds, background }: UnaskedRequest): Promise<Taken> {
+  async takeHere({ instance, kind, seconds, background }: UnaskedRequest): Promise<EncodedProfile> {
     const { member, memberName, sessions, profiles } = this.#options
     const session = sessions.at(instance)
     const noRoom = `keeper ${memberName} has no room for profiles`
@@ -75,7 +75,7 @@ export class UnaskedProfiles {
     request: UnaskedRequest,
     background: Background = request.background,
     known: readonly OtherProfile[] = [],
-  ): Promise<Taken & { readonly others: readonly OtherProfile[] }> {
+  ): Promise<EncodedProfile & { readonly others: readonly OtherProfile[] }> {
     const runtime = runtimeOf(this.#options.sessions.at(request.instance)?.identity)
     const others = [...known]
     const add = async (kind: ProfileKind): Promise<void> => {

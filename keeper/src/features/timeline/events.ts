@@ -2,7 +2,7 @@
 
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { Changes } from '../../base/change-flag.js'
+import { ChangeFlag } from '../../base/change-flag.js'
 import { principalOf } from '../../model/records/access.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../model/records.js'
@@ -31,7 +31,7 @@ async function streamEvents(
   const namespace = request.namespace || DEFAULT_NAMESPACE
   const oldSinceMs = await quorum.read({ orOld: request.orOld && !request.follow, signal })
   const { store } = member
-  const changes = new Changes(signal)
+  const changes = new ChangeFlag(signal)
   const stop = watchRecords(member, namespace, ['event'], () => changes.note())
   signal.addEventListener('abort', stop, { once: true })
   const byProcess = request.process !== ''

@@ -13,11 +13,11 @@ import { Examination } from '../../model/verdict/examination.js'
 import { OldProblems } from '../../model/verdict/harm.js'
 import type { Scene } from '../../model/verdict/look.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
-import { type Finding, runsNothing, type Witness } from '../../model/verdict/types.js'
+import { runsNothing, type VerdictFinding, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Round, Watch } from './types.js'
+import type { Watch, WatchRound } from './types.js'
 
-const about = (path: string, cause: Finding['cause'], reason: string, isDoubt = false): Finding => ({
+const about = (path: string, cause: VerdictFinding['cause'], reason: string, isDoubt = false): VerdictFinding => ({
   cause,
   isDoubt,
   role: roleOf(path),
@@ -45,7 +45,7 @@ export class ActionWatch implements Watch {
     return false
   }
 
-  judge(round: Round): WatchProgress {
+  judge(round: WatchRound): WatchProgress {
     const { store, moment } = round
     const { watchMs } = this.#record
     const scene: Scene =
@@ -86,7 +86,7 @@ export class ActionWatch implements Watch {
     return !placement?.job && (this.#action.kind === 'restart' || (!stopped && !this.#sick.has(path)))
   }
 
-  #hear(scene: Scene, { waitOf }: Round, role: string, some: readonly Process[]): Witness[] {
+  #hear(scene: Scene, { waitOf }: WatchRound, role: string, some: readonly Process[]): Witness[] {
     const { statuses } = scene
     const { watchMs, wallMs } = this.#record
     const sick = some.filter(({ path }) => this.#sick.has(path))
@@ -108,7 +108,7 @@ export class ActionWatch implements Watch {
   }
 
   /** What the action still awaits of a process that need not come up, or why its run has failed. */
-  #awaited({ waitOf, statuses, moment }: Round, process: Process): Finding | undefined {
+  #awaited({ waitOf, statuses, moment }: WatchRound, process: Process): VerdictFinding | undefined {
     const { path, placement, stopped } = process
     const wait = waitOf(path)
     if (!hasObeyed(this.#action, process))
@@ -130,7 +130,11 @@ export class ActionWatch implements Watch {
   }
 
   /** Why the leader stops waiting, though the examination would go on. */
-  #earlyEnd({ store, moment }: Round, all: readonly Process[], { reason }: Finding): Finding | undefined {
+  #earlyEnd(
+    { store, moment }: WatchRound,
+    all: readonly Process[],
+    { reason }: VerdictFinding,
+  ): VerdictFinding | undefined {
     const { kind, target } = this.#action
     const isResumed = kind === 'drain' && !readRecord(store, DEFAULT_NAMESPACE, 'host', target)?.record.drained
     if (isResumed && all.some(({ placement }) => placement?.host === target && !placement.leaving))

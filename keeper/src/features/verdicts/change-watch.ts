@@ -20,7 +20,7 @@ import type { Watched } from '../../model/verdict/stored.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
 import { OVERDUE_MS, type Sighting, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Round, Watch } from './types.js'
+import type { Watch, WatchRound } from './types.js'
 
 /** The worst first. */
 const deliveryOrder: readonly Delivery['state'][] = ['refused', 'spread', 'due', 'restart', 'has']
@@ -59,12 +59,12 @@ export class ChangeWatch implements Watch {
         this.tracked.add(path)
   }
 
-  reaches(round: Round, role: string): boolean {
+  reaches(round: WatchRound, role: string): boolean {
     this.#sight(round)
     return this.#roles.has(role)
   }
 
-  judge(round: Round): WatchProgress {
+  judge(round: WatchRound): WatchProgress {
     const { store, now, moment, statuses } = round
     const { record, revision } = this.#watched
     const well = this.#well ?? { sinceAt: now, untilAt: now }
@@ -128,7 +128,7 @@ export class ChangeWatch implements Watch {
   }
 
   /** By role, for the roles that the change has reached. */
-  #sight(round: Round): Map<string, Sighting[]> {
+  #sight(round: WatchRound): Map<string, Sighting[]> {
     const { rows, statuses } = round
     const concerned = this.#concerned
     const byRole = groupBy([...new Set([...rows.keys(), ...round.exceptions, ...this.tracked])], roleOf)
@@ -155,7 +155,7 @@ export class ChangeWatch implements Watch {
   }
 
   /** A later rollout answers for the failures of its canaries, and the other processes show whether this change is good. */
-  #withoutCanaries(role: string, all: Sighting[], { rollouts }: Round): Sighting[] {
+  #withoutCanaries(role: string, all: Sighting[], { rollouts }: WatchRound): Sighting[] {
     const early = rollouts.find(
       ({ revision, record }) =>
         revision > this.#watched.revision && record.roles.some((part) => part.role === role && !isAtLastStep(part)),
@@ -166,7 +166,7 @@ export class ChangeWatch implements Watch {
     return others.some(({ isConcerned }) => isConcerned) ? others : all
   }
 
-  #deliveryIn(row: LiveRow | undefined, { newest, store }: Round): Delivery | undefined {
+  #deliveryIn(row: LiveRow | undefined, { newest, store }: WatchRound): Delivery | undefined {
     if (!row) return undefined
     const { revision } = this.#watched
     const own = ({ name, wanted, runs, delivery }: ChangedValue): Delivery => {
@@ -185,7 +185,7 @@ export class ChangeWatch implements Watch {
     return worst
   }
 
-  #termsOf({ store, statuses }: Round, role: string): Terms {
+  #termsOf({ store, statuses }: WatchRound, role: string): Terms {
     const { revision, record } = this.#watched
     // It does not wait for a program that a later change set deploys.
     const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.modRevision ?? 0

@@ -31,7 +31,7 @@ import type { NotHealthy, Rows } from '../processes/types.js'
 import type { Deployments } from '../rollout/types.js'
 import { ActionWatch } from './action-watch.js'
 import { ChangeWatch } from './change-watch.js'
-import type { Round, Watch } from './types.js'
+import type { Watch, WatchRound } from './types.js'
 
 export interface WatchesOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
   readonly configs: Pick<RolloutConfigs, 'takeBack'>
@@ -59,12 +59,16 @@ function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
 const rolesOf = (doubts: ErrorDoubts = {}): Set<string> => new Set(Object.keys(doubts).filter((role) => doubts[role]))
 
 /** A new leader excuses failures at first, so the watch that it goes on with ends later. */
-function isOver({ wallMs, watchMs }: VerdictRecord, { moment: { nowMs, ledSinceMs } }: Round, ageMs: number): boolean {
+function isOver(
+  { wallMs, watchMs }: VerdictRecord,
+  { moment: { nowMs, ledSinceMs } }: WatchRound,
+  ageMs: number,
+): boolean {
   return ageMs >= watchMs && (ledSinceMs <= wallMs || nowMs - ledSinceMs >= limits.rolloutRecoveryMs + watchMs)
 }
 
 /** Judges the open verdicts during one leader term, stores their results, and takes bad changes back. */
-export class Watches implements Reconciler {
+export class VerdictWatches implements Reconciler {
   readonly #options: WatchesOptions
   readonly #scope: Scope
   /** By revision, the oldest first. A new leader watches each again. */
@@ -141,7 +145,7 @@ export class Watches implements Reconciler {
       .sort((a, b) => (a.seen?.lastAt ?? 0) - (b.seen?.lastAt ?? 0))
   }
 
-  async #gather(since: number, now: number): Promise<Round> {
+  async #gather(since: number, now: number): Promise<WatchRound> {
     const { member, quorum, notHealthy, deployments } = this.#options
     const { store } = member
     const exceptions = new Set([...notHealthy(quorum.moment()), ...this.#traced.keys()])
@@ -162,12 +166,12 @@ export class Watches implements Reconciler {
     this.#pauseMs = Math.min(limits.watchCheckMaxMs, Math.max(limits.rolloutCheckMs, workMs))
     const moment = quorum.moment()
     const statuses = new StatusReader(store, moment, rows)
-    const waitOf: Round['waitOf'] = (path) => deployments.waitOf(path)
+    const waitOf: WatchRound['waitOf'] = (path) => deployments.waitOf(path)
     const rollouts = readRollouts(store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)
     return { store, moment, now, statuses, rows: byPath(rows), exceptions, newest, rollouts, isCurrentAt, waitOf }
   }
 
-  async #judge(due: readonly Open[], round: Round): Promise<void> {
+  async #judge(due: readonly Open[], round: WatchRound): Promise<void> {
     const news = new Map<Watched, VerdictNews>()
     const count = Math.floor(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
     for (const { watched, seen } of due.slice(0, Math.max(1, count))) {
@@ -192,7 +196,12 @@ export class Watches implements Reconciler {
   }
 
   /** A doubt is stored only when the watch is over, because it may still turn out to be a failure. */
-  async #firstNews(watched: Watched, judged: Judged, round: Round, ageMs: number): Promise<VerdictNews | undefined> {
+  async #firstNews(
+    watched: Watched,
+    judged: Judged,
+    round: WatchRound,
+    ageMs: number,
+  ): Promise<VerdictNews | undefined> {
     const { is } = judged
     if (is === 'pending' || (is === 'inconclusive' && !isOver(watched.record, round, ageMs))) return undefined
     const result = resultOf(judged, is, this.#options.clock.wall())
@@ -215,7 +224,7 @@ export class Watches implements Reconciler {
   }
 
   /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
-  #takeBack(failing: Watched, result: StoredVerdict, round: Round): Promise<unknown> {
+  #takeBack(failing: Watched, result: StoredVerdict, round: WatchRound): Promise<unknown> {
     const { configs } = this.#options
     const isAnonymous = result.cause === 'failed' || result.cause === 'errors'
     const blamed = [...this.#open.values()].flatMap(({ watched, seen }) => {

@@ -3,7 +3,7 @@ import { type LeaderProgress, noProgress } from '../../model/verdict/told.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Feature, Platform } from '../feature.js'
-import { tracedKinds, Watches, type WatchesOptions } from './controller.js'
+import { tracedKinds, VerdictWatches, type WatchesOptions } from './controller.js'
 
 export interface VerdictsOptions extends Omit<WatchesOptions, keyof Platform> {
   /** The progress of the rollouts at this member. */
@@ -20,7 +20,7 @@ export function verdictsFeature(platform: Platform, options: VerdictsOptions): V
   const watches = new Leading(
     'verdicts',
     ['verdict', ...tracedKinds],
-    (scope) => new Watches({ ...platform, ...options }, scope),
+    (scope) => new VerdictWatches({ ...platform, ...options }, scope),
   )
   const call = new MemberCall(
     platform.member,

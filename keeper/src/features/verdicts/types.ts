@@ -7,7 +7,7 @@ import type { Scene } from '../../model/verdict/look.js'
 import type { WatchProgress } from '../../model/verdict/told.js'
 import type { Wait } from '../../model/verdict/types.js'
 
-export interface Round extends Scene {
+export interface WatchRound extends Scene {
   readonly rows: ReadonlyMap<string, LiveRow>
   /** The processes that are not healthy by the records, or whose records have changed during a watch. */
   readonly exceptions: ReadonlySet<string>
@@ -28,7 +28,7 @@ export interface Watch {
   /** The id of the change set that a take-back would undo. A restart and a drain have none. */
   readonly id?: string
   readonly examination: Pick<Examination, 'errorDoubts'>
-  judge(round: Round): WatchProgress
+  judge(round: WatchRound): WatchProgress
   /** True if processes of the role have its change. */
-  reaches(round: Round, role: string): boolean
+  reaches(round: WatchRound, role: string): boolean
 }

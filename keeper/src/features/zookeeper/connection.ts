@@ -8,22 +8,22 @@ import { type Attached, Code, type NodeEvent, Permission, type RequestOutcome } 
 import { Credentials, type CredentialsOptions } from './credentials.js'
 import { type ConnectionFigures, wordOf } from './four-letters.js'
 import { admit, type ConnectRequest, type HandshakeContext, readConnect, writeConnected } from './handshake.js'
-import { isOverdue, type Lease, mayAnswer, type Renewals } from './liveness.js'
+import { isOverdue, mayAnswer, type SessionLease, type ZooKeeperRenewals } from './liveness.js'
 import { proposeTree } from './propose.js'
 import { answerRead } from './reads.js'
 import { Meter, type Traffic } from './traffic.js'
-import type { Watcher, Watches } from './watches.js'
-import { Frames, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
-import { knownCode, readWrite, type WriteRequest, writeAnswer, writeTypes } from './writes.js'
+import type { Watcher, ZnodeWatches } from './watches.js'
+import { FrameCutter, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
+import { knownCode, readWrite, writeAnswer, writeTypes, type ZooKeeperWrite } from './writes.js'
 
 /** What the connections of a port share. */
 export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   /** True if the port requests client certificates. */
   readonly mutual: boolean
   readonly requestBytesMax: number
-  readonly watches: Watches
-  readonly renewals: Renewals
-  readonly bySession: Map<bigint, Connection>
+  readonly watches: ZnodeWatches
+  readonly renewals: ZooKeeperRenewals
+  readonly bySession: Map<bigint, ZooKeeperConnection>
   readonly traffic: Traffic
   /** Answers a four-letter command such as `ruok`. */
   answerWord(word: string, client: Credentials): string
@@ -31,7 +31,7 @@ export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   report(error: KeeperError, socket: Socket): void
 }
 
-type Session = Attached & Lease
+type Session = Attached & SessionLease
 
 /** A request begins with its length, xid and type, 4 bytes each. The header is the xid and the type. */
 const HEADER_BYTES = 8
@@ -42,12 +42,12 @@ const TIME_SLICE_MS = 8
 /** The first two bytes of a TLS handshake record. */
 const TLS_HANDSHAKE = 0x1603
 
-export class Connection implements Watcher {
+export class ZooKeeperConnection implements Watcher {
   readonly socket: Socket
   readonly client: Credentials
   readonly #host: ConnectionHost
   readonly #meter: Meter
-  readonly #input = new Frames()
+  readonly #input = new FrameCutter()
   readonly #output = new JuteWriter()
   readonly #openedAt: number
   #session: Session | undefined
@@ -305,8 +305,8 @@ export class Connection implements Watcher {
     return this.#hasRequest() && writeTypes.has(this.#input.peekInt(TYPE_OFFSET))
   }
 
-  #takeWrites(): WriteRequest[] {
-    const writes: WriteRequest[] = []
+  #takeWrites(): ZooKeeperWrite[] {
+    const writes: ZooKeeperWrite[] = []
     // Take about `zkSliceBytes` of input: stop when only this many bytes remain.
     const stopAtBytes = this.#input.bytes - limits.zkSliceBytes
     while (writes.length < limits.zkSliceRequests && this.#input.bytes > stopAtBytes && this.#isWriteNext())
@@ -315,7 +315,7 @@ export class Connection implements Watcher {
   }
 
   /** Proposes all waiting writes as one command, so that a leader change cannot drop one and commit a later one. */
-  async #write({ session, attachment }: Attached, writes: readonly WriteRequest[]): Promise<void> {
+  async #write({ session, attachment }: Attached, writes: readonly ZooKeeperWrite[]): Promise<void> {
     // `knownCode` gives a result that is decided without the store. If every write has one, nothing is proposed.
     if (writes.every((write) => knownCode(write) !== undefined)) {
       const { zxid } = this.#host.member.store.tree

@@ -11,7 +11,7 @@ import { AT_PORT, withoutHash } from '../../model/port-principals.js'
 import { ANONYMOUS, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import { parseNetwork } from '../../store/tree/acl.js'
 import { folderOf } from '../../store/tree/tree.js'
-import { type Acl, type AclEntry, Code, type Identity } from '../../store/tree/types.js'
+import { type Acl, type AclEntry, type AuthIdentity, Code } from '../../store/tree/types.js'
 import { SaslLogin } from './sasl.js'
 import type { ZooKeeperOptions } from './types.js'
 
@@ -30,16 +30,16 @@ const schemes = new Map<string, (id: string) => boolean>([
 ])
 
 /** Whether the identity has a supported scheme and a well-formed id. */
-export const isKnownIdentity = ({ scheme, id }: Identity): boolean => schemes.get(scheme)?.(id) ?? false
+export const isKnownIdentity = ({ scheme, id }: AuthIdentity): boolean => schemes.get(scheme)?.(id) ?? false
 
 const sha1 = (bytes: Uint8Array | string): Buffer => createHash('sha1').update(bytes).digest()
 
-const charsOf = (list: readonly Identity[]): number =>
+const charsOf = (list: readonly AuthIdentity[]): number =>
   list.reduce((sum, { scheme, id }) => sum + scheme.length + id.length, 0)
 
 export class Credentials {
   /** The identities to match against the ACLs of nodes. */
-  readonly identities: Identity[]
+  readonly identities: AuthIdentity[]
   readonly #options: CredentialsOptions
   readonly #onChange: () => void
   readonly #sasl: SaslLogin
@@ -186,7 +186,7 @@ export class Credentials {
     this.#unfollow()
   }
 
-  #proven(): Identity[] {
+  #proven(): AuthIdentity[] {
     return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
@@ -204,7 +204,11 @@ export class Credentials {
   }
 
   /** Adds an identity and updates the rights. Resolves false if the client's identities would exceed the limit. */
-  async #addIdentity({ scheme, id }: Identity, isSuper: boolean, aliases: readonly string[] = []): Promise<boolean> {
+  async #addIdentity(
+    { scheme, id }: AuthIdentity,
+    isSuper: boolean,
+    aliases: readonly string[] = [],
+  ): Promise<boolean> {
     if (this.identities.some((identity) => identity.scheme === scheme && identity.id === id)) return true
     if (charsOf(this.identities) + id.length > limits.zkIdentitiesChars) return false
     if (isSuper) this.identities.push({ scheme: 'super', id: '' })

@@ -3,7 +3,7 @@ import { services } from '@keeper/proto'
 import { hostPortOf } from '../../base/address.js'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import type { Reading } from '../../http/metrics.js'
+import type { ScrapedMetric } from '../../http/metrics.js'
 import type { AccessLine } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { isExpired } from '../../store/tree/operations.js'
@@ -69,7 +69,7 @@ async function reap(platform: Platform, signal: AbortSignal): Promise<void> {
   }
 }
 
-function readings({ member: { store } }: Platform, port: ZooKeeperPort): Reading[] {
+function readings({ member: { store } }: Platform, port: ZooKeeperPort): ScrapedMetric[] {
   const rows: [name: string, help: string, read: () => number][] = [
     ['sessions', 'ZooKeeper sessions of the cluster', () => store.tree.size().sessions],
     ['nodes', 'Nodes of the ZooKeeper tree', () => store.tree.size().nodes],

@@ -4,17 +4,17 @@ import type { Socket } from 'node:net'
 import { limits } from '../../base/limits.js'
 import type { Platform } from '../feature.js'
 import type { Credentials } from './credentials.js'
-import type { Lease } from './liveness.js'
+import type { SessionLease } from './liveness.js'
 import type { ConnectedClient } from './lockout-check.js'
 import { type SessionPaths, sessionDump, watchesByPath, watchesBySession } from './path-listings.js'
 import type { Meter, Traffic } from './traffic.js'
-import type { Watches } from './watches.js'
+import type { ZnodeWatches } from './watches.js'
 import { hexOf, Op } from './wire.js'
 
 export interface ConnectionFigures {
   readonly socket: Socket
   readonly meter: Meter
-  readonly session: Lease | undefined
+  readonly session: SessionLease | undefined
   /** When the connection opened, by the monotonic clock. */
   readonly openedAt: number
   /** Requests that have arrived and have no answer yet. */
@@ -26,7 +26,7 @@ export interface WordContext extends Pick<Platform, 'member' | 'clock' | 'versio
   readonly timeoutMsMax: number
   readonly isTls: boolean
   readonly requestBytesMax: number
-  readonly watches: Watches
+  readonly watches: ZnodeWatches
   readonly traffic: Traffic
   connections(): readonly ConnectionFigures[]
   clients(): Iterable<ConnectedClient>

@@ -15,7 +15,7 @@ const RENEWAL_WAIT_MS_MIN = 2_000
 export const leaseSecondsOf = (timeoutMs: number): number => Math.ceil((timeoutMs + SLACK_MS) / 1000)
 
 /** What a connection knows of its session's lease. Times are monotonic. */
-export interface Lease {
+export interface SessionLease {
   readonly session: bigint
   readonly timeoutMs: number
   /** When the last confirmed renewal was sent. */
@@ -26,19 +26,19 @@ export interface Lease {
 }
 
 /** Whether a request may be answered now: the lease then has over 3/4 of the timeout left, and clients trust 2/3. */
-export const mayAnswer = ({ renewedAt, timeoutMs }: Lease, now: number): boolean =>
+export const mayAnswer = ({ renewedAt, timeoutMs }: SessionLease, now: number): boolean =>
   now - renewedAt < timeoutMs / 4 + SLACK_MS
 
 /** Must the connection close? Either the lease is about to expire, or the client should try another member. */
-export function isOverdue({ renewedAt, dueSince, timeoutMs }: Lease, now: number): boolean {
+export function isOverdue({ renewedAt, dueSince, timeoutMs }: SessionLease, now: number): boolean {
   if (now - renewedAt > 0.9 * (timeoutMs + SLACK_MS)) return true
   return dueSince !== undefined && now - dueSince > Math.max(timeoutMs / 3, RENEWAL_WAIT_MS_MIN)
 }
 
 /** Sends renewals to the leader in batches, and repeats those that fail. */
-export class Renewals {
+export class ZooKeeperRenewals {
   readonly #platform: Pick<Platform, 'member' | 'clock'>
-  readonly #due = new Set<Lease>()
+  readonly #due = new Set<SessionLease>()
   #cancel: CancelTimer | undefined
 
   constructor(platform: Pick<Platform, 'member' | 'clock'>) {
@@ -46,23 +46,23 @@ export class Renewals {
   }
 
   /** Records activity of the client, and schedules a renewal if one is due. */
-  touch(lease: Lease, now: number): void {
+  touch(lease: SessionLease, now: number): void {
     if (lease.dueSince !== undefined || now - lease.renewedAt < SLACK_MS) return
     lease.dueSince = now
     this.#add(lease)
   }
 
   /** Sends the batch at once, because a request waits for this renewal. */
-  renewNow(lease: Lease): void {
+  renewNow(lease: SessionLease): void {
     if (this.#due.has(lease)) void this.#send()
   }
 
-  forget(lease: Lease): void {
+  forget(lease: SessionLease): void {
     lease.dueSince = undefined
     this.#due.delete(lease)
   }
 
-  #add(lease: Lease): void {
+  #add(lease: SessionLease): void {
     this.#due.add(lease)
     this.#cancel ??= this.#platform.clock.setTimer(limits.renewBatchMs, () => void this.#send())
   }

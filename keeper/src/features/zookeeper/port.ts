@@ -11,15 +11,15 @@ import type { Certificates } from '../../base/tls.js'
 import { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import type { TreeEvent } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
-import { Connection, type ConnectionHost } from './connection.js'
+import { type ConnectionHost, ZooKeeperConnection } from './connection.js'
 import { answerWord, type ConnectionFigures } from './four-letters.js'
 import { newListener } from './listener.js'
-import { Renewals } from './liveness.js'
+import { ZooKeeperRenewals } from './liveness.js'
 import type { ConnectedClient } from './lockout-check.js'
 import { limitsOf } from './port-limits.js'
 import { Traffic } from './traffic.js'
 import type { ZooKeeperOptions } from './types.js'
-import { Watches } from './watches.js'
+import { ZnodeWatches } from './watches.js'
 
 export interface PortOptions extends ZooKeeperOptions {
   readonly tls: Certificates | undefined
@@ -38,7 +38,7 @@ export class ZooKeeperPort {
   readonly #options: PortOptions
   readonly #server: Server
   readonly #host: ConnectionHost
-  readonly #connections = new Set<Connection>()
+  readonly #connections = new Set<ZooKeeperConnection>()
   /** With TLS, these include the sockets in their handshake. */
   readonly #sockets = new Set<Socket>()
   readonly #reportedAt = new Map<ErrorCode, number>()
@@ -61,8 +61,8 @@ export class ZooKeeperPort {
       superDigest: options.superDigest,
       users: options.users,
       superUsers: options.superUsers,
-      watches: new Watches(),
-      renewals: new Renewals(platform),
+      watches: new ZnodeWatches(),
+      renewals: new ZooKeeperRenewals(platform),
       bySession: new Map(),
       barred: new Set(),
       traffic: new Traffic(),
@@ -151,7 +151,7 @@ export class ZooKeeperPort {
     if (socket.destroyed) return
     // A client may half-close after its last request, as `echo ruok | nc` does.
     socket.allowHalfOpen = true
-    const connection = new Connection(socket, this.#host)
+    const connection = new ZooKeeperConnection(socket, this.#host)
     this.#connections.add(connection)
     socket.once('close', () => this.#connections.delete(connection))
   }

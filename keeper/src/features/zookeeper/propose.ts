@@ -1,7 +1,7 @@
 import { delay } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import type { TreeAction, TreeResult } from '../../store/tree/types.js'
+import type { TreeAction, TreeCommandResult } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 
 type Proposer = Pick<Platform, 'member' | 'clock'>
@@ -14,7 +14,7 @@ export async function proposeTree(
   { member, clock }: Proposer,
   principal: string,
   action: TreeAction,
-): Promise<TreeResult> {
+): Promise<TreeCommandResult> {
   for (let attempt = 1; ; attempt++) {
     try {
       return (await proposeBody(member, principal, { kind: 'tree', action })).tree ?? {}

@@ -8,7 +8,7 @@ import { Code, EventType, Permission, type TreeReader, type Znode } from '../../
 import type { StoreReader } from '../../store/types.js'
 import { expectListed } from './bridge/withheld.js'
 import type { Credentials } from './credentials.js'
-import { Watch, type Watcher, type Watches } from './watches.js'
+import { Watch, type Watcher, type ZnodeWatches } from './watches.js'
 import { eventFrame, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 
 export interface ReadContext {
@@ -16,7 +16,7 @@ export interface ReadContext {
   readonly tree: TreeReader
   readonly session: bigint
   readonly client: Credentials
-  readonly watches: Watches
+  readonly watches: ZnodeWatches
   readonly watcher: Watcher
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { EventType } from '../../store/tree/types.js'
-import { Watch, Watches } from './watches.js'
+import { Watch, ZnodeWatches } from './watches.js'
 
 test('watches are refused beyond the limits, and those that fire or are forgotten make room', () => {
-  const watches = new Watches({ zkWatchBytesMax: 1_000, zkConnectionWatchBytesMax: 700 })
+  const watches = new ZnodeWatches({ zkWatchBytesMax: 1_000, zkConnectionWatchBytesMax: 700 })
   const newWatcher = () => ({ maySee: () => true, notify() {} })
   const [first, second] = [newWatcher(), newWatcher()]
   const add = (watcher: typeof first) => ['/a', '/b', '/c'].map((path) => watches.add(watcher, path, Watch.data))

@@ -29,7 +29,7 @@ type WatchLimits = Readonly<Record<'zkWatchBytesMax' | 'zkConnectionWatchBytesMa
 /** Estimates the memory that a watch on the path uses. */
 const bytesOf = (path: string): number => 300 + path.length
 
-export class Watches {
+export class ZnodeWatches {
   readonly #limits: WatchLimits
   /** Path → watcher → the bits of its `Watch` kinds. */
   readonly #byPath = new Map<string, Map<Watcher, number>>()

@@ -48,7 +48,7 @@ export type Stat = Omit<Znode, 'creates' | 'lifetime' | 'origin' | 'ttlMs' | 'ac
 export class Malformed extends Error {}
 
 /** Collects the bytes of a socket and cuts them into frames. */
-export class Frames {
+export class FrameCutter {
   #head: Buffer = EMPTY
   #at = 0
   /** Later chunks. They are joined with the head only when a frame is complete, so a large frame is copied once. */

@@ -1,11 +1,17 @@
 /** Decodes ZooKeeper write requests into operations of the store, and encodes their outcomes as responses. */
 
 import { builtInPaths, isValidPath } from '../../model/zookeeper-paths.js'
-import { Code, type Lifetime, type RequestOutcome, type TreeOperation, type Written } from '../../store/tree/types.js'
+import {
+  Code,
+  type Lifetime,
+  type RequestOutcome,
+  type TreeOperation,
+  type WrittenNode,
+} from '../../store/tree/types.js'
 import type { Credentials } from './credentials.js'
 import { type JuteReader, type JuteWriter, Malformed, Op } from './wire.js'
 
-export interface WriteRequest {
+export interface ZooKeeperWrite {
   readonly xid: number
   readonly isMulti: boolean
   /** The request type of each operation. */
@@ -33,7 +39,7 @@ const TTL_MS_MAX = 2 ** 40 - 1
 const refused = (code: number): TreeOperation => ({ kind: 'refused', code })
 
 /** Reads a frame of one of the `writeTypes`. An invalid request becomes an operation of the kind `refused`. */
-export function readWrite(from: JuteReader, client: Credentials): WriteRequest {
+export function readWrite(from: JuteReader, client: Credentials): ZooKeeperWrite {
   const xid = from.int()
   const type = from.int()
   try {
@@ -45,7 +51,7 @@ export function readWrite(from: JuteReader, client: Credentials): WriteRequest {
   }
 }
 
-function readMulti(xid: number, from: JuteReader, client: Credentials): WriteRequest {
+function readMulti(xid: number, from: JuteReader, client: Credentials): ZooKeeperWrite {
   const types: number[] = []
   const operations = from.operations((type) => {
     if (!inMulti.includes(type)) throw new Malformed(`type ${type} in a multi`)
@@ -95,16 +101,16 @@ function readChange(type: number, path: string, from: JuteReader, client: Creden
 }
 
 /** Returns the result code of a request that need not be proposed: it is empty, or its first operation is refused. */
-export function knownCode({ operations: [first] }: WriteRequest): number | undefined {
+export function knownCode({ operations: [first] }: ZooKeeperWrite): number | undefined {
   if (!first) return Code.ok
   return first.kind === 'refused' ? first.code : undefined
 }
 
-export function writeAnswer(to: JuteWriter, { xid, isMulti, types }: WriteRequest, outcome: RequestOutcome): void {
+export function writeAnswer(to: JuteWriter, { xid, isMulti, types }: ZooKeeperWrite, outcome: RequestOutcome): void {
   // The header of a multi always says ok. Its per-operation results carry any failure.
   to.reply(xid, outcome.zxid, isMulti ? Code.ok : outcome.code)
   if (isMulti) writeMulti(to, types, outcome)
-  else if (outcome.code === Code.ok) writeResult(to, types[0] as number, outcome.written[0] as Written)
+  else if (outcome.code === Code.ok) writeResult(to, types[0] as number, outcome.written[0] as WrittenNode)
   to.end()
 }
 
@@ -112,7 +118,7 @@ function writeMulti(to: JuteWriter, types: readonly number[], { code, written }:
   for (const [at, type] of types.entries()) {
     if (code === Code.ok) {
       const resultType = type === Op.createContainer || type === Op.createTtl ? Op.create2 : type
-      writeResult(to.int(resultType).boolean(false).int(Code.ok), type, written[at] as Written)
+      writeResult(to.int(resultType).boolean(false).int(Code.ok), type, written[at] as WrittenNode)
     } else {
       // Operations before the failed one report ok, and those after it report runtimeInconsistency.
       const own = at < written.length ? Code.ok : at === written.length ? code : Code.runtimeInconsistency
@@ -123,7 +129,7 @@ function writeMulti(to: JuteWriter, types: readonly number[], { code, written }:
   to.int(-1).boolean(true).int(-1)
 }
 
-function writeResult(to: JuteWriter, type: number, { path, node }: Written): void {
+function writeResult(to: JuteWriter, type: number, { path, node }: WrittenNode): void {
   if (creates.includes(type)) to.text(path)
   if (type !== Op.create && type !== Op.delete && type !== Op.check) to.stat(node)
 }

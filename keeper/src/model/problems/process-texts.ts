@@ -1,10 +1,10 @@
 /** The wording of problems of processes, slots and jobs. */
 
 import type { Problem } from '../records/problem.js'
-import { instance, type Part, type ProblemText, type ProblemTexts, type Sentence, verbatim } from './sentence.js'
+import { instance, type PhrasePart, type ProblemText, type ProblemTexts, type Sentence, verbatim } from './sentence.js'
 
 const first = ({ processes }: Problem): string => processes[0] ?? ''
-const named = ({ processes, count }: Problem): Part => ({ processes, count })
+const named = ({ processes, count }: Problem): PhrasePart => ({ processes, count })
 
 /** Names the processes with their reason, or with that of one process if their reasons differ. */
 function withReason(problem: Problem, phrase: '{0}: {1}' | '{0}: {1}.' = '{0}: {1}'): Sentence {

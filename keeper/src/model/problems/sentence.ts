@@ -3,7 +3,7 @@
 import type { Problem, ProblemKind } from '../records/problem.js'
 
 /** An argument of a phrase. The console links configs and processes. */
-export type Part =
+export type PhrasePart =
   | string
   | number
   | { readonly name: string }
@@ -11,7 +11,7 @@ export type Part =
   | { readonly processes: readonly string[]; readonly count: number }
 
 /** A phrase with placeholders `{0}`, `{1}`. In "singular|plural", the first argument selects the form. */
-export type Sentence = readonly [phrase: string, ...parts: Part[]]
+export type Sentence = readonly [phrase: string, ...parts: PhrasePart[]]
 
 export interface ProblemText {
   readonly title: Sentence

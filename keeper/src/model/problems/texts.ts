@@ -6,7 +6,7 @@
 import type { Problem } from '../records/problem.js'
 import { clusterTexts } from './cluster-texts.js'
 import { processTexts } from './process-texts.js'
-import { filled, instance, type Part, type ProblemText, type ProblemTexts, type Sentence } from './sentence.js'
+import { filled, instance, type PhrasePart, type ProblemText, type ProblemTexts, type Sentence } from './sentence.js'
 
 const problemTexts: ProblemTexts = { ...clusterTexts, ...processTexts }
 
@@ -14,7 +14,7 @@ const problemTexts: ProblemTexts = { ...clusterTexts, ...processTexts }
 export const problemTextOf = (problem: Problem): ProblemText =>
   (problemTexts[problem.kind] ?? problemTexts.unread)(problem)
 
-function textOf(part: Part): string {
+function textOf(part: PhrasePart): string {
   if (typeof part !== 'object') return String(part)
   if (!('processes' in part)) return 'name' in part ? part.name : part.config
   const shown = part.processes.slice(0, 3).map(instance)

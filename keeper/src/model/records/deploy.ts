@@ -3,10 +3,9 @@
 import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import type { Labels } from '../audience.js'
 import type { Decision } from './config.js'
 import type { JobState } from './jobs.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** The `why` of a placement for which the access file admits no host. */
 export const NOT_ADMITTED =

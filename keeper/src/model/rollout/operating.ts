@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ConfigRecord } from '../records/config.js'
 import { decodeRole, type RoleSpec, roleOfFile } from '../role.js'
-import type { Change, Draft, StagingView } from './staging.js'
+import type { ConfigDraft, StagedChange, StagingView } from './staging.js'
 
 /** The part of a role file that needs a rollout, as text. */
 const rolledOutPartOf = ({ deploy }: RoleSpec): string =>
@@ -19,7 +19,10 @@ export function differInOperatingKeys(a: ConfigRecord, b: ConfigRecord, blob: St
 }
 
 /** True for a role file that changes only `rollout` or `takeBack`, on which no process depends. */
-export function concernsOnlyLaterChanges({ record, before, rotatedAt }: Draft, blob: StagingView['blob']): boolean {
+export function concernsOnlyLaterChanges(
+  { record, before, rotatedAt }: ConfigDraft,
+  blob: StagingView['blob'],
+): boolean {
   if (!before || rotatedAt || !differInOperatingKeys(record, before.record, blob)) return false
   const [now, earlier] = [decodeRole(record, blob), decodeRole(before.record, blob)]
   const { hasRollout, takesBack, steps, watchMs } = now
@@ -32,12 +35,12 @@ export function concernsOnlyLaterChanges({ record, before, rotatedAt }: Draft, b
  */
 export function markOperating(
   view: StagingView,
-  { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>,
-): readonly Draft[] {
+  { drafts, blobs }: Pick<StagedChange, 'drafts' | 'blobs'>,
+): readonly ConfigDraft[] {
   const running = view.rollouts().filter(({ record }) => !record.ended)
   if (running.length === 0) return drafts
   const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
-  return drafts.map((draft): Draft => {
+  return drafts.map((draft): ConfigDraft => {
     const { record, before } = draft
     const role = roleOfFile(record.name)
     if (role === undefined || !before) return draft

@@ -3,14 +3,13 @@
 import { decodeText } from '../../base/codec.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { KeyValue, StoreReader } from '../../store/types.js'
+import type { Labels } from '../audience.js'
 import { everything, readRecord, type Stored } from '../read.js'
 import type { ConfigRecord } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
 import type { RoleRollout, RolloutRecord } from '../records/rollout.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
 import { decodeRole, type RoleSpec, roleFileName } from '../role.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** A stored rollout, with an index of the instances that it has reached. */
 export class Rollout implements Stored<RolloutRecord> {

@@ -3,6 +3,7 @@
 import type { Program } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
+import type { Labels } from '../audience.js'
 import { isSupervisor } from '../process.js'
 import type { ConfigRecord, Decision, Guard } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
@@ -16,10 +17,8 @@ import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
 import { holdersByStep, instancesByStep } from './steps.js'
 
-type Labels = Readonly<Record<string, string>>
-
 /** A new config record, and the record that it replaces. */
-export interface Draft extends ConfigChange {
+export interface ConfigDraft extends ConfigChange {
   /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
   /** Set if the files revert a held config: what they give. The draft is then that of an undo, which keeps the edit. */
@@ -36,7 +35,7 @@ export interface StagingView extends TouchView {
 
 /** What a change set does to one role that has a role file. */
 interface RoleChange extends RoleSpecs {
-  readonly drafts: readonly Draft[]
+  readonly drafts: readonly ConfigDraft[]
 }
 
 export interface Staging {
@@ -51,10 +50,10 @@ export interface Staging {
   readonly problems: readonly KeeperError[]
 }
 
-export interface Change {
-  readonly drafts: readonly Draft[]
+export interface StagedChange {
+  readonly drafts: readonly ConfigDraft[]
   /** The drafts that the change set omits because their configs are held. */
-  readonly heldDrafts: readonly Draft[]
+  readonly heldDrafts: readonly ConfigDraft[]
   readonly touches: Touches
   /** The new values by hash, which the store may not have yet. */
   readonly blobs: ReadonlyMap<string, Uint8Array>
@@ -74,7 +73,7 @@ export interface StagingOptions {
 /** Plans the rollouts of a change set. */
 export function planStaging(
   view: StagingView,
-  change: Change,
+  change: StagedChange,
   { approved, beside, skipsSteps, watchMs }: StagingOptions,
 ): Staging {
   const drafts = change.drafts.filter(({ operating }) => !operating)
@@ -100,7 +99,7 @@ export function planStaging(
   return { roles, isAtOnce, guards, problems }
 }
 
-function roleChanges(view: StagingView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {
+function roleChanges(view: StagingView, { drafts, blobs }: Pick<StagedChange, 'drafts' | 'blobs'>): RoleChange[] {
   if (drafts.length === 0) return []
   return roleSpecsOf(view, drafts, (hash) => blobs.get(hash) ?? view.blob(hash)).flatMap((specs) => {
     const own = drafts.filter(concerns(specs.role))
@@ -203,7 +202,7 @@ function rolloutOf(view: StagingView, change: RoleChange, touches: Touches): Rol
   }
 }
 
-function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
+function sharedNames(rollout: Rollout, drafts: readonly ConfigDraft[]): string[] {
   const names = new Set(rollout.record.names)
   return drafts.map(({ record }) => record.name).filter((name) => names.has(name))
 }
@@ -216,7 +215,11 @@ export const isRestored = ({ storeEpoch }: StagingView, { record }: Rollout): bo
  * Marks the drafts that take back the change at `revision`, so that a role stops if they remove its `deploy`. A role
  * with an instance from before that change runs on.
  */
-export const stoppingRoles = (view: StagingView, drafts: readonly Draft[], revision: number): readonly Draft[] =>
+export const stoppingRoles = (
+  view: StagingView,
+  drafts: readonly ConfigDraft[],
+  revision: number,
+): readonly ConfigDraft[] =>
   drafts.map((draft) => {
     const role = roleOfFile(draft.record.name)
     if (role === undefined) return draft
@@ -224,7 +227,7 @@ export const stoppingRoles = (view: StagingView, drafts: readonly Draft[], revis
     return ranBefore ? draft : { ...draft, record: { ...draft.record, stopsRole: true } }
   })
 
-export const isBlocking = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
+export const isBlocking = (rollout: Rollout, drafts: readonly ConfigDraft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))
 
 const titleOf = ({ revision, record }: Rollout): string =>
@@ -234,14 +237,14 @@ const RESTORED_ADVICE = ' (it came out of a snapshot: run `keeper control resume
 
 const SHARED_ADVICE = '; both change the same names, so an approval needs that undo first'
 
-const rolloutGuard = (view: StagingView, rollout: Rollout, drafts: readonly Draft[]): Guard => ({
+const rolloutGuard = (view: StagingView, rollout: Rollout, drafts: readonly ConfigDraft[]): Guard => ({
   kind: 'rollout',
   behind: rollout.record.id,
   message: `waits for the end of ${titleOf(rollout)}, which \`keeper undo r${rollout.revision}\` takes back${isRestored(view, rollout) ? RESTORED_ADVICE : ''}${sharedNames(rollout, drafts).length > 0 ? SHARED_ADVICE : ''}`,
 })
 
 /** Parks a new program while a config that it needs is held. */
-function holdGuards(changes: readonly RoleChange[], heldDrafts: readonly Draft[]): Guard[] {
+function holdGuards(changes: readonly RoleChange[], heldDrafts: readonly ConfigDraft[]): Guard[] {
   return changes
     .filter((change) => restartsOf(change) > 0)
     .flatMap(({ role }) =>
@@ -265,11 +268,11 @@ function shrinkGuards({ role, before, after, stopsRole }: RoleChange): Guard[] {
 }
 
 /** The guards for a change that lowers a role's `count` or removes its `deploy`. */
-export const deployGuards = (view: StagingView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
+export const deployGuards = (view: StagingView, change: Pick<StagedChange, 'drafts' | 'blobs'>): Guard[] =>
   roleChanges(view, change).flatMap(shrinkGuards)
 
 /** E_ROLLING_OUT for each of the rollouts that covers a config of the drafts. */
-export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly Draft[]): KeeperError[] {
+export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly ConfigDraft[]): KeeperError[] {
   return rollouts.flatMap((rollout) => {
     const names = sharedNames(
       rollout,

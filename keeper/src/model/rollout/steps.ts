@@ -1,11 +1,9 @@
 /** Assigns instances to the steps of a rollout. Pure. */
 
-import { matches } from '../audience.js'
+import { type Labels, matches } from '../audience.js'
 import type { RolloutStep } from '../role.js'
 import { amountOf } from '../role.js'
 import { parseLabels } from '../selector.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** room-2 comes before room-10. */
 const byName = new Intl.Collator('en', { numeric: true })

@@ -10,13 +10,13 @@ import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../records.js'
 import { roleFileName } from '../role.js'
 import type { Writes } from '../writes.js'
 import type { Rollout } from './record.js'
-import type { Draft, Staging, StagingView } from './staging.js'
+import type { ConfigDraft, Staging, StagingView } from './staging.js'
 
 /** Writes a new rollout, whose first step the leader begins later. Also deletes the oldest ended rollouts. */
 export function writeBeginning(
   writes: Writes,
   view: StagingView,
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   { roles, isAtOnce }: Staging,
   {
     changeSet: id,

@@ -29,14 +29,14 @@ export interface ProcessStatus {
   readonly expected: readonly ExpectedMetric[]
 }
 
-export interface Evidence extends Records {
+export interface StatusEvidence extends Records {
   /** What its keepers have reported: a row for its session, and one if it reads by HTTP. */
   readonly rows: readonly LiveRow[]
   /** Set if its keeper did not answer, or has no quorum. What that keeper last said of the process may be old. */
   readonly keeper?: 'silent' | 'cut-off' | undefined
 }
 
-export function statusOf(evidence: Evidence): ProcessStatus {
+export function statusOf(evidence: StatusEvidence): ProcessStatus {
   const { health, keeper } = evidence
   const expected = expectedOf(evidence)
   const faults = faultsOf(evidence, expected)
@@ -66,7 +66,7 @@ export function shownHealth({ health, faults }: ProcessStatus): Health {
   return { state: 'unknown', reason: `it has applied no value of ${lacking.subject}`, sinceMs: lacking.sinceMs ?? 0 }
 }
 
-function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly ExpectedMetric[] {
+function expectedOf({ process, health, role, rows, nowMs }: StatusEvidence): readonly ExpectedMetric[] {
   const reported = rows.find((row) => row.expected)?.expected
   if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []
   // A program without a session sends no metric. Of one with a session, no keeper has said anything yet.
@@ -75,7 +75,7 @@ function expectedOf({ process, health, role, rows, nowMs }: Evidence): readonly 
   return [...role.expect, ...counted].map((expectation) => ({ ...expectation, values: [], absentMs }))
 }
 
-function faultsOf(evidence: Evidence, expected: readonly ExpectedMetric[]): Fault[] {
+function faultsOf(evidence: StatusEvidence, expected: readonly ExpectedMetric[]): Fault[] {
   const { process, health, rows, keeper, nowMs } = evidence
   const isOnlyReader = !process.live && !process.placement && rows.some(({ reader }) => reader)
   const seen = rows.flatMap((row) =>
@@ -110,7 +110,7 @@ type Condition = Pick<ProcessStatus, 'level' | 'condition' | 'reason'>
 
 const as = (level: Level, condition: string, reason = ''): Condition => ({ level, condition, reason })
 
-function conditionWithoutFault({ process, health, rows }: Evidence): Condition {
+function conditionWithoutFault({ process, health, rows }: StatusEvidence): Condition {
   const { live, run, placement } = process
   const state = live || !placement ? lifeStateOf(process) : (run?.state ?? 'placed')
   const isMoving = state === 'draining' || state === 'stopping'

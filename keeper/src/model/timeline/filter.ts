@@ -5,7 +5,7 @@ import { parseTimeRange } from '../../base/times.js'
 import type { ProcessIdentity } from '../records/process.js'
 import { type TimelineKind, timelineKinds } from '../records.js'
 import { parseSelector, selects } from '../selector.js'
-import type { Line } from './folding.js'
+import type { TimelineLine } from './folding.js'
 
 /** The filter options as the user typed them. */
 export interface TimelineQuery {
@@ -20,7 +20,7 @@ export interface TimelineFilter {
   readonly sinceMs: number
   /** Infinity without an end. */
   readonly untilMs: number
-  readonly passes: (line: Line) => boolean
+  readonly passes: (line: TimelineLine) => boolean
 }
 
 /** Parses the filter options. Both times are inclusive. Throws E_INVALID_ARGUMENT, naming `prefix` plus the option. */
@@ -35,7 +35,7 @@ export function timelineFilter(
   if (unknown !== undefined)
     throw invalidArgument(`${prefix}kind: there is no kind "${unknown}"; there are ${timelineKinds.join(', ')}`)
   const isFound = searchFor(search)
-  const passes = (line: Line): boolean =>
+  const passes = (line: TimelineLine): boolean =>
     line.wallMs >= sinceMs &&
     line.wallMs <= untilMs &&
     (!kinds || kinds.includes(line.kind)) &&

@@ -16,7 +16,7 @@ export const endingTexts: Readonly<Record<Ending, string>> = {
 }
 
 /** A line of the timeline. */
-export interface Line {
+export interface TimelineLine {
   readonly revision: number
   readonly wallMs: number
   readonly kind: string
@@ -39,7 +39,7 @@ export interface CrashLoop {
 }
 
 /** A line after folding. `bad` marks a fault. `loop` is set if the line replaces a crash loop. */
-export type Folded<One extends Line> = One & { readonly bad: boolean; readonly loop?: CrashLoop }
+export type Folded<One extends TimelineLine> = One & { readonly bad: boolean; readonly loop?: CrashLoop }
 
 /** The number of exits in a streak that makes it a crash loop. */
 const EXITS_MIN = 3
@@ -55,7 +55,10 @@ const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'g
 const stopCodes = [0, 130, 143]
 
 /** True if a process that has closed its session did so for an exit that nobody requested. */
-export function isCrash(end: { readonly reason?: string | undefined; readonly cause?: Line['cause'] }): boolean {
+export function isCrash(end: {
+  readonly reason?: string | undefined
+  readonly cause?: TimelineLine['cause']
+}): boolean {
   const { exitCode } = end.cause ?? {}
   return exitCode !== undefined && !stopCodes.includes(exitCode)
 }
@@ -64,7 +67,7 @@ export function isCrash(end: { readonly reason?: string | undefined; readonly ca
 export const isLoss = (final: FinalStateRecord): boolean => final.why !== 'left' || isCrash(final)
 
 /** True if the line reports a fault, such as an exit that nobody requested. */
-export function isBad(line: Line): boolean {
+export function isBad(line: TimelineLine): boolean {
   const ending = endingOf(line)
   if (!ending) return badKinds.includes(line.kind)
   const { exitCode } = line.cause ?? {}
@@ -77,10 +80,10 @@ export function isBad(line: Line): boolean {
  * True if the line reports a crash. A process that a newer one replaced counts too, because a crashed process may
  * be restarted before its session expires.
  */
-const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || endingOf(line) === 'replaced')
+const isExit = (line: TimelineLine): boolean => line.kind === 'left' && (isBad(line) || endingOf(line) === 'replaced')
 
 /** The paths of the processes whose start, work or end a line reports. */
-export function processesOf(line: Line): string[] {
+export function processesOf(line: TimelineLine): string[] {
   const { kind, names = [] } = line
   const role = lifeKinds.includes(kind) && line.about
   return role ? names.map((name) => `${role}/${name}`) : []
@@ -89,25 +92,25 @@ export function processesOf(line: Line): string[] {
 /** Exits of one process, each within `crashLoopMs` of the one before. */
 interface ExitStreak {
   readonly process: string
-  readonly first: Line
-  last: Line
+  readonly first: TimelineLine
+  last: TimelineLine
   /** The index of `last` among the lines. */
   lastAt: number
   exits: number
   reason: string
   /** One exit may be reported twice: by the session's end and by the agent. This is a report without its second. */
-  unpaired?: Line | undefined
+  unpaired?: TimelineLine | undefined
 }
 
 /** All other endings come from the end of a session. */
-const isByAgent = (line: Line): boolean => endingOf(line) === 'reported'
+const isByAgent = (line: TimelineLine): boolean => endingOf(line) === 'reported'
 
 /** Whether two lines report one exit. Their reasons must match, unless the first is `silent`, which has none. */
-const isSameExit = (first: Line, second: Line): boolean =>
+const isSameExit = (first: TimelineLine, second: TimelineLine): boolean =>
   isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || endingOf(first) === 'silent')
 
 /** Adds the exit in `line`, at index `at`, to the streak `before`. After too long a gap it begins a new streak. */
-function withExit(before: ExitStreak | undefined, process: string, line: Line, at: number): ExitStreak {
+function withExit(before: ExitStreak | undefined, process: string, line: TimelineLine, at: number): ExitStreak {
   const continues = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
   const streak = continues ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
   const isRepeated = streak.unpaired !== undefined && isSameExit(streak.unpaired, line)
@@ -117,7 +120,7 @@ function withExit(before: ExitStreak | undefined, process: string, line: Line, a
 }
 
 /** Returns, for each line, the latest exit streak of each process that the line names. */
-function streaksOf(lines: readonly Line[]): (ExitStreak | undefined)[][] {
+function streaksOf(lines: readonly TimelineLine[]): (ExitStreak | undefined)[][] {
   const latest = new Map<string, ExitStreak>()
   return lines.map((line, at) =>
     processesOf(line).map((process) => {
@@ -134,7 +137,7 @@ function streaksOf(lines: readonly Line[]): (ExitStreak | undefined)[][] {
  * Replaces the lines of each crash loop by one line at its last exit. Input and output are oldest first. A line stays
  * if it also names a process that is not in a crash loop.
  */
-export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[] {
+export function foldLoops<One extends TimelineLine>(lines: readonly One[]): Folded<One>[] {
   const streaks = streaksOf(lines)
   return lines.flatMap((line, at) => {
     const own = streaks[at] ?? []
@@ -151,7 +154,7 @@ export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[
  * True if earlier lines cannot change the last `count` folded lines: there are more than that, and no process among
  * them has an exit that may continue an earlier crash loop. `lines` begin at `fromMs`, oldest first.
  */
-export function foldsWithoutEarlier(lines: readonly Line[], count: number, fromMs: number): boolean {
+export function foldsWithoutEarlier(lines: readonly TimelineLine[], count: number, fromMs: number): boolean {
   const before = foldLoops(lines).at(-count - 1)
   if (!before) return false
   const early = new Set(
@@ -163,13 +166,14 @@ export function foldsWithoutEarlier(lines: readonly Line[], count: number, fromM
 }
 
 /** True if the line's list of names is at its limit, and so may have been truncated. */
-export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => names.length >= limits.eventNamesMax
+export const hasMoreNames = ({ names = [] }: Pick<TimelineLine, 'names'>): boolean =>
+  names.length >= limits.eventNamesMax
 
 /** A line that is not folded, with its `bad` flag. */
-export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line, bad: isBad(line) })
+export const unfolded = <One extends TimelineLine>(line: One): Folded<One> => ({ ...line, bad: isBad(line) })
 
 /** Builds the summary line of a crash loop from the line of its last exit. */
-function loopLine<One extends Line>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
+function loopLine<One extends TimelineLine>(last: One, { process, exits, first, reason }: ExitStreak): Folded<One> {
   const loop = { process, exits, firstWallMs: first.wallMs }
   const verb = endingOf(last) === 'silent' ? 'hung or exited' : 'exited'
   const text = `${instanceOf(process)} of ${roleOf(process)} ${verb} ${exits} times`

@@ -1,6 +1,6 @@
 /** The processes that a change set may touch, and what it does to the files of their roles. */
 
-import { within } from '../audience.js'
+import { type Labels, within } from '../audience.js'
 import type { Placed } from '../placements.js'
 import type { Process } from '../process.js'
 import type { Stored } from '../read.js'
@@ -10,8 +10,6 @@ import { DEFAULT_NAMESPACE } from '../records.js'
 import { decodeRole, deployedPaths, type RoleSpec, roleFileName, roleOfFile } from '../role.js'
 import type { Rollout } from '../rollout/record.js'
 import { labelsOfPath } from '../selector.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** The part of the store that tells which processes a change touches. */
 export interface TouchView {

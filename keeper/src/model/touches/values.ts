@@ -5,15 +5,13 @@ import { ALL_KEYS, exactJson, parseExact, startOnlyChanges } from '@keeper/proto
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
 import { getOrInsert } from '../../base/maps.js'
-import { hashFor } from '../audience.js'
+import { hashFor, type Labels } from '../audience.js'
 import { isSupervisor } from '../process.js'
 import type { ConfigRecord } from '../records/config.js'
 import { rolloutIdOf } from '../rollout/record.js'
 import { earlierMarks, startOnlyOf } from '../start-only.js'
 import type { Touch } from './kinds.js'
 import type { ConfigChange, Respelling, Subject, TouchView } from './subjects.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** Gives the hash of the value that a process has of a config; empty if it has none. */
 export type HashOf = (name: string) => string

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/lists.js'
 import type { Measure } from '../samples.js'
 import { type Baseline, meets } from '../status/expect.js'
-import { type Facts, hasChange } from './types.js'
+import { hasChange, type ProcessFacts } from './types.js'
 
 interface Value {
   readonly metric: string
@@ -19,7 +19,7 @@ export class Baselines {
   /** The metrics that most processes without the change miss, each with a typical value. */
   #common: Baseline = none
 
-  learn(all: readonly Pick<Facts, 'path' | 'arrival' | 'expected'>[]): void {
+  learn(all: readonly Pick<ProcessFacts, 'path' | 'arrival' | 'expected'>[]): void {
     const unchanged: Value[] = []
     for (const process of all) {
       const isChanged = hasChange(process)

@@ -1,7 +1,7 @@
 /** Tells which instances a change concerns, where no ledger row says it: those without a session. */
 
 import type { StoreReader } from '../../store/types.js'
-import { inAudience } from '../audience.js'
+import { inAudience, type Labels } from '../audience.js'
 import { deliversSecret } from '../env-secrets.js'
 import { readPlaced } from '../placements.js'
 import { roleOf } from '../process.js'
@@ -11,8 +11,6 @@ import { configsRead, type FinalStateRecord, labelsOf } from '../records/process
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { isDeployed, type RoleSpec, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** The configs by which a change set reaches processes: its own, or those that name its secret. */
 export function namesReachedBy(store: StoreReader, { names, removed, secret }: ChangeSetRecord): string[] {

@@ -16,7 +16,7 @@ import type { ProcessStatus } from '../status/status.js'
 import { isCrash } from '../timeline/folding.js'
 import type { Look } from './memory.js'
 import type { Times } from './outcome.js'
-import type { Facts, Sighting } from './types.js'
+import type { ProcessFacts, Sighting } from './types.js'
 
 /** The fleet at one look. */
 export interface Scene {
@@ -111,7 +111,7 @@ const goneHealth = (final: FinalStateRecord | undefined): Health => ({
 })
 
 /** In a role that agents run, only a smaller `count` makes an instance disappear. */
-function absenceOf(final: FinalStateRecord | undefined, { deploy }: RoleSpec): Facts['presence'] {
+function absenceOf(final: FinalStateRecord | undefined, { deploy }: RoleSpec): ProcessFacts['presence'] {
   if (deploy) return 'left'
   return final?.why !== 'left' ? 'silent' : isCrash(final) ? 'crashed' : 'left'
 }
@@ -122,7 +122,7 @@ function presenceOf(
   health: Health,
   isOutdated: boolean,
   terms: LookTerms,
-): Facts['presence'] {
+): ProcessFacts['presence'] {
   const { store, moment } = scene
   const { placement, live } = process
   if (health.state === 'stopped' || placement?.job || (isOutdated && isUnmanaged(process))) return 'idle'

@@ -9,14 +9,17 @@ import type { LiveRow } from '../status/row.js'
 import { isCrash, isLoss } from '../timeline/folding.js'
 import type { OldProblems } from './harm.js'
 import { isServing } from './outcome.js'
-import { isNewWay, type Past, pastOf } from './past.js'
-import { type Facts, hasChange, OVERDUE_MS, runsNothing, type Sighting } from './types.js'
+import { type CrashHistory, isNewWay, pastOf } from './past.js'
+import { hasChange, OVERDUE_MS, type ProcessFacts, runsNothing, type Sighting } from './types.js'
 
 /** One process at one look. */
 export interface Look
   extends Sighting,
-    Pick<Facts, 'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'>,
-    Pick<Facts, 'final' | 'provenAgoMs' | 'expected' | 'baseline'> {
+    Pick<
+      ProcessFacts,
+      'process' | 'health' | 'arrival' | 'isOutdated' | 'isStandby' | 'presence' | 'keys' | 'unjoinedMs'
+    >,
+    Pick<ProcessFacts, 'final' | 'provenAgoMs' | 'expected' | 'baseline'> {
   readonly row: LiveRow | undefined
   readonly session: bigint | undefined
   readonly old: OldProblems
@@ -46,7 +49,7 @@ export class Memory {
   #isChronic = false
   #isUnrecovered = false
   /** How it was when the change could first reach it. */
-  #past: Past | undefined
+  #past: CrashHistory | undefined
   /** Its first failure since then: `familiar` if its older sickness may explain it. */
   #relapse: 'none' | 'familiar' | 'new' = 'none'
   /** The time of the last recorded failure that came before the change. */
@@ -93,7 +96,7 @@ export class Memory {
     this.#wasSick = false
   }
 
-  update(look: Look, now: number): Facts {
+  update(look: Look, now: number): ProcessFacts {
     const { presence, row } = look
     const last = this.#last
     const isChanged = hasChange(look) && look.isConcerned
@@ -171,7 +174,7 @@ export class Memory {
   }
 
   /** A process that was up, and then crashes as it never did before, gives evidence like one that was well. */
-  #noteRelapse(look: Look, past: Past): void {
+  #noteRelapse(look: Look, past: CrashHistory): void {
     if (this.#relapse !== 'none') return
     const { health, process, reachedMs } = look
     const hasExited = newExits(look, this.#last) > 0

@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
 import type { Cause } from '../records/verdict.js'
 import { type Baseline, type MetricState, metricStateSince, metricText } from '../status/expect.js'
-import { type Facts, type Finding, hasChange, runsNothing, type Witness } from './types.js'
+import { hasChange, type ProcessFacts, runsNothing, type VerdictFinding, type Witness } from './types.js'
 
 export interface Times {
   /** The revision of the change. 0 for a restart or a drain. */
@@ -21,10 +21,10 @@ const EXITS_MAX = 1
 /** Without an agent, an end without a word may also be a restart by another supervisor. */
 const UNEXPLAINED_EXITS_MAX = 2
 
-export function witnessOf(facts: Facts, times: Times): Witness {
+export function witnessOf(facts: ProcessFacts, times: Times): Witness {
   const { presence, wasSick, wait, isConcerned, isReached } = facts
   const instance = instanceOf(facts.path)
-  const as = (says: Witness['says'], finding?: Finding): Witness => ({ ...facts, instance, says, finding })
+  const as = (says: Witness['says'], finding?: VerdictFinding): Witness => ({ ...facts, instance, says, finding })
   const against = (cause: Cause, reason: string): Witness => as('against', { cause, reason })
   if (!isReached || !isConcerned) return as('without')
   const failsAsBefore = (facts.delivery?.failingSince ?? times.revision) < times.revision
@@ -55,7 +55,7 @@ export function witnessOf(facts: Facts, times: Times): Witness {
 }
 
 /** True if the process is healthy, and runs all of the change. */
-export const isServing = (facts: Pick<Facts, 'health' | 'arrival' | 'keys' | 'unjoinedMs'>): boolean =>
+export const isServing = (facts: Pick<ProcessFacts, 'health' | 'arrival' | 'keys' | 'unjoinedMs'>): boolean =>
   facts.health.state === 'healthy' &&
   facts.arrival === 'applied' &&
   !facts.keys?.isPending &&
@@ -66,7 +66,7 @@ export const clearsChange = ({ wasSick, hasRelapsed, hasMissedBefore, says }: Wi
   (wasSick && !hasRelapsed) || (hasMissedBefore && says === 'well')
 
 /** A process that was sick fails every reload whose result is checked by its health. That is no refusal. */
-function refusalOf(facts: Facts): string | undefined {
+function refusalOf(facts: ProcessFacts): string | undefined {
   const { delivery, keys, wasSick, health, provenAgoMs, changedMs } = facts
   // Health lags behind the first missed probe, so it counts only after a good one with the change.
   const isStillSick = wasSick && (health.state !== 'healthy' || provenAgoMs > changedMs || runsNothing(facts))
@@ -75,15 +75,16 @@ function refusalOf(facts: Facts): string | undefined {
 }
 
 /** One stall makes a process `slow` for several samples. */
-const harmMs = ({ harm }: Facts): number => (harm?.kind === 'slow' ? limits.verdictSlowMs : limits.rolloutAlikeMs)
+const harmMs = ({ harm }: ProcessFacts): number =>
+  harm?.kind === 'slow' ? limits.verdictSlowMs : limits.rolloutAlikeMs
 
 const timesText = (count: number): string => (count === 2 ? 'twice' : `${count} times`)
 
 /** An instance that did not run before the change may be a script that ends without leaving. */
-const mayBeScript = ({ final, reachedMs }: Facts): boolean => (final?.inUseSinceWallMs ?? 0) > reachedMs
+const mayBeScript = ({ final, reachedMs }: ProcessFacts): boolean => (final?.inUseSinceWallMs ?? 0) > reachedMs
 
 /** How a process fails with the change, once that is certain. */
-function failureOf(facts: Facts, { watchMs, startMs, failingStartMs = startMs }: Times): string | undefined {
+function failureOf(facts: ProcessFacts, { watchMs, startMs, failingStartMs = startMs }: Times): string | undefined {
   const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
   // A process that drains by itself, as before its next exit, is not excused.
   if (!hasChange(facts) || (presence === 'idle' && (facts.process.stopped || facts.process.placement))) return undefined
@@ -106,7 +107,7 @@ function failureOf(facts: Facts, { watchMs, startMs, failingStartMs = startMs }:
   )
 }
 
-function healthFailure({ health, troubledMs = 0 }: Facts, startMs: number): string | undefined {
+function healthFailure({ health, troubledMs = 0 }: ProcessFacts, startMs: number): string | undefined {
   const { cause, reason } = health
   const limitMs = Math.max(startMs, limits.launchMsMin)
   // The exits of a crash loop are counted.
@@ -119,7 +120,7 @@ function healthFailure({ health, troubledMs = 0 }: Facts, startMs: number): stri
 }
 
 /** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
-function isUncured(facts: Facts, { watchMs }: Times): boolean {
+function isUncured(facts: ProcessFacts, { watchMs }: Times): boolean {
   const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false
   if (isServing(facts)) return exits + lapses > 0 && facts.wellMs < Math.max(watchMs, limits.crashLoopRecoveredMs)
@@ -129,7 +130,15 @@ function isUncured(facts: Facts, { watchMs }: Times): boolean {
 }
 
 /** Why a process that the change has reached is not well with it yet, if the reason is known. */
-function delayOf({ arrival, wait, process, health, harm, delivery, isOutdated }: Facts): Finding | undefined {
+function delayOf({
+  arrival,
+  wait,
+  process,
+  health,
+  harm,
+  delivery,
+  isOutdated,
+}: ProcessFacts): VerdictFinding | undefined {
   if (delivery?.unread && !isOutdated && health.state === 'healthy')
     return { cause: 'needs-restart', reason: `needs a restart: ${delivery.unread}`, isDoubt: true }
   if (arrival === 'awaits-restart' && wait && process.placement)
@@ -142,8 +151,11 @@ function delayOf({ arrival, wait, process, health, harm, delivery, isOutdated }:
 }
 
 /** What the metrics of `expect` say, unless they are met. Without `baseline`, a miss from before counts too. */
-export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Baseline): Finding | undefined {
-  const having = (verdict: MetricState): Facts['expected'] =>
+export function metricsOf(
+  { expected }: Pick<ProcessFacts, 'expected'>,
+  baseline?: Baseline,
+): VerdictFinding | undefined {
+  const having = (verdict: MetricState): ProcessFacts['expected'] =>
     expected.filter((metric) => metricStateSince(metric, baseline) === verdict)
   const missing = having('missing')
   // A metric that was missing before the change too, or whose selector has a fault, proves nothing against it.
@@ -157,5 +169,5 @@ export function metricsOf({ expected }: Pick<Facts, 'expected'>, baseline?: Base
 }
 
 /** The histograms of `expect` that have had no observation since the change. */
-export const idleMetricsOf = ({ expected }: Pick<Facts, 'expected'>): string[] =>
+export const idleMetricsOf = ({ expected }: Pick<ProcessFacts, 'expected'>): string[] =>
   expected.flatMap((one) => (metricStateSince(one, undefined) === 'idle' ? one.metric : []))

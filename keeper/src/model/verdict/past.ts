@@ -7,7 +7,7 @@ import { causeOf } from '../sentences.js'
 
 type Exit = RunRecord['exits'][number]
 
-export interface Past {
+export interface CrashHistory {
   /** True if its program was up, and passed its checks. It may still have counted as `crashing`. */
   readonly wasUp: boolean
   /** For how long its program had run by then, whatever its health. 0 if that is not known. */
@@ -19,7 +19,7 @@ export interface Past {
   readonly since: readonly Exit[]
 }
 
-export function pastOf(process: Process, health: Health, changeMs: number): Past {
+export function pastOf(process: Process, health: Health, changeMs: number): CrashHistory {
   const { run, live } = process
   const exits = exitsOf(run)
   const before = exits.filter(({ wallMs }) => wallMs <= changeMs)
@@ -56,7 +56,7 @@ function ageAt(exit: Exit | undefined, atMs: number): number {
 }
 
 /** True if it crashed before the change, but never like this. */
-export const isNewWay = (exit: Exit, { before }: Past): boolean =>
+export const isNewWay = (exit: Exit, { before }: CrashHistory): boolean =>
   before.length > 0 && !before.some((old) => wayOf(old) === wayOf(exit))
 
 function wayOf(exit: Exit): string {

@@ -5,13 +5,13 @@ import { limits } from '../../base/limits.js'
 import { type ErrorPeriod, type ErrorReport, type RequestCounts, rateOf, sumOf } from '../error-periods.js'
 import type { ErrorDoubt } from '../records/verdict.js'
 import { type ErrorTest, isHigher, type ProcessErrors, testErrors } from './error-test.js'
-import { type Finding, hasChange, MANY, type Witness } from './types.js'
+import { hasChange, MANY, type VerdictFinding, type Witness } from './types.js'
 
 export interface ErrorEvidence extends ErrorTest {
   readonly role: string
   /** Why the change is bad, and else why it is not good yet. */
-  readonly fault?: Finding | undefined
-  readonly lack?: Finding | undefined
+  readonly fault?: VerdictFinding | undefined
+  readonly lack?: VerdictFinding | undefined
   /** For people; undefined for `keeper.errors`, which has no counts. */
   readonly summary: string | undefined
 }
@@ -91,7 +91,7 @@ export class RoleErrors {
     const because = why ? ` · ${why}` : ''
     const summary = kind === 'counts' ? `${reason}${fewText(test)}${because}` : undefined
     const evidence = { ...test, role, summary }
-    const doubt = (cause: Finding['cause'], what: string): Finding => ({
+    const doubt = (cause: VerdictFinding['cause'], what: string): VerdictFinding => ({
       cause,
       role,
       isDoubt: true,

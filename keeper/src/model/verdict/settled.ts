@@ -25,11 +25,11 @@ export interface Settled {
  * What the verdict says of a process's faults. `open`: nothing yet. `failing`: it has failed with the change, even if it
  * looks well. `sick`: they are older than the change. `gone`: its end says nothing. `blamed`: the verdict is not good.
  */
-export type Standing = 'open' | 'failing' | 'sick' | 'gone' | 'blamed'
+export type FaultStanding = 'open' | 'failing' | 'sick' | 'gone' | 'blamed'
 
 interface Circumstances {
   readonly nowMs: number
-  readonly standing: Standing
+  readonly standing: FaultStanding
   /** When it applied the changed configs; 0 if it has not. */
   readonly appliedMs: number
   /** Why a new number of slots restarts it. Its health is `healthy` before that, and `stopped` while it drains. */
@@ -59,7 +59,7 @@ function faultOf(sight: Sight): Fault | undefined {
   return { state: isUnmet ? 'unmet' : 'no-metric', reason: metrics.reason }
 }
 
-const byStanding: Readonly<Record<Standing, Settled['is']>> = {
+const byStanding: Readonly<Record<FaultStanding, Settled['is']>> = {
   open: 'failing',
   failing: 'failing',
   blamed: 'broken',

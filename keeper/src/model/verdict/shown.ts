@@ -2,13 +2,13 @@
 
 import type { ChangeVerdict } from '@keeper/proto'
 import type { StoreReader } from '../../store/types.js'
-import { HIDDEN_REASON, type Reader } from '../revert-reasons.js'
+import { HIDDEN_REASON, type ReadRights } from '../revert-reasons.js'
 import { verdictOnWire } from './examination.js'
 import { type LeaderProgress, noProgress, verdictAt } from './told.js'
 
 /** Null for a change without a verdict. The evidence of a role needs the permission to read that role. */
 export function shownVerdict(
-  reader: Reader,
+  reader: ReadRights,
   store: StoreReader,
   revision: number,
   leader: LeaderProgress = noProgress,

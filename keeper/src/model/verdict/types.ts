@@ -37,7 +37,7 @@ export interface Sighting {
 }
 
 /** What is known of one process, now and since the change. Durations are by the monotonic clock. */
-export interface Facts extends Sighting {
+export interface ProcessFacts extends Sighting {
   readonly process: Process
   readonly health: Health
   /** For a process without an agent: how its last session ended. */
@@ -96,16 +96,17 @@ export const MANY = 4
 export const sizeOf = (some: readonly Pick<Sighting, 'count'>[]): number =>
   some.reduce((sum, { count = 1 }) => sum + count, 0)
 
-export const hasChange = ({ arrival }: Pick<Facts, 'arrival'>): boolean => arrival === 'due' || arrival === 'applied'
+export const hasChange = ({ arrival }: Pick<ProcessFacts, 'arrival'>): boolean =>
+  arrival === 'due' || arrival === 'applied'
 
 /** True for a process that has fallen silent, and has no agent to say why. */
-export const hasVanished = ({ presence, process }: Facts): boolean => presence === 'silent' && !process.placement
+export const hasVanished = ({ presence, process }: ProcessFacts): boolean => presence === 'silent' && !process.placement
 
 /** A standby without the SDK runs no program, so its health proves nothing. */
-export const runsNothing = ({ isStandby, process }: Pick<Facts, 'isStandby' | 'process'>): boolean =>
+export const runsNothing = ({ isStandby, process }: Pick<ProcessFacts, 'isStandby' | 'process'>): boolean =>
   isStandby && isSupervisor(process.live?.identity)
 
-export interface Finding {
+export interface VerdictFinding {
   readonly cause: Cause
   /** For people. */
   readonly reason: string
@@ -118,12 +119,12 @@ export interface Finding {
   readonly canary?: string
 }
 
-export interface ChangeVerdict extends Finding {
+export interface ChangeVerdict extends VerdictFinding {
   readonly is: 'pending' | 'good' | 'bad' | 'inconclusive'
 }
 
 /** What one process says about a change. */
-export interface Witness extends Facts {
+export interface Witness extends ProcessFacts {
   readonly instance: string
   /** Its machine. It is set only while some process of the role has vanished. */
   readonly host?: string | undefined
@@ -133,5 +134,5 @@ export interface Witness extends Facts {
    */
   readonly says: 'without' | 'due' | 'well' | 'against' | 'sick' | 'nothing'
   /** Why it is against the change, or what it still lacks. */
-  readonly finding?: Finding | undefined
+  readonly finding?: VerdictFinding | undefined
 }

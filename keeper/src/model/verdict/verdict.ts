@@ -10,13 +10,13 @@ import { idleMetricsOf } from './outcome.js'
 import type { ErrorEvidence } from './role-errors.js'
 import {
   type ChangeVerdict,
-  type Finding,
   hasChange,
   hasVanished,
   MANY,
   OVERDUE_MS,
   runsNothing,
   sizeOf,
+  type VerdictFinding,
   type Witness,
 } from './types.js'
 
@@ -27,8 +27,8 @@ export interface Evidence {
   readonly step?: number | undefined
   readonly stepMs: number
   /** What speaks against the change, and what holds it up, outside the role's processes. */
-  readonly fault?: Finding | undefined
-  readonly obstacle?: Finding | undefined
+  readonly fault?: VerdictFinding | undefined
+  readonly obstacle?: VerdictFinding | undefined
   /** True shortly after an outage of the keepers or a common failure, while processes recover. */
   readonly isRecovering: boolean
   /** True if an operator has sent the change to all, so that only a failure counts. */
@@ -63,7 +63,7 @@ export function verdictOf(evidence: Evidence): ChangeVerdict {
 
 export const saying = (all: Witnesses, says: Witness['says']): Witness[] => all.filter((one) => one.says === says)
 
-const overdue = ({ reason, ...lack }: Finding, all: Witnesses): Finding => ({
+const overdue = ({ reason, ...lack }: VerdictFinding, all: Witnesses): VerdictFinding => ({
   ...lack,
   cause: 'overdue',
   reason: reason || 'no process has stayed well for a whole watch',
@@ -72,7 +72,7 @@ const overdue = ({ reason, ...lack }: Finding, all: Witnesses): Finding => ({
 })
 
 /** A finding names the processes of one role, because only the readers of that role may see it. */
-const about = (some: Witnesses): Pick<Finding, 'role'> => (some[0] ? { role: roleOf(some[0].path) } : {})
+const about = (some: Witnesses): Pick<VerdictFinding, 'role'> => (some[0] ? { role: roleOf(some[0].path) } : {})
 const sameRole = (some: Witnesses, like: Witness | undefined): Witness[] =>
   some.filter(({ path }) => like && roleOf(path) === roleOf(like.path))
 const instancesOf = (some: Witnesses): string[] => sameRole(some, some[0]).map(({ instance }) => instance)
@@ -93,7 +93,7 @@ const controlsOf = (all: Witnesses): Witness[] =>
     (one) => (!one.isConcerned || !hasChange(one)) && !one.wasSick && (one.presence === 'here' || isTroubled(one)),
   )
 
-const quoted = ({ path, instance, finding, delivery }: Witness): Finding | undefined =>
+const quoted = ({ path, instance, finding, delivery }: Witness): VerdictFinding | undefined =>
   finding && {
     ...finding,
     role: roleOf(path),
@@ -101,7 +101,7 @@ const quoted = ({ path, instance, finding, delivery }: Witness): Finding | undef
   }
 
 /** Set if the processes without the change fail about as often as those with it, as when their database is down. */
-export function commonFailure(all: Witnesses): Finding | undefined {
+export function commonFailure(all: Witnesses): VerdictFinding | undefined {
   const controls = controlsOf(all)
   const changed = all.filter((one) => one.wasSent && !one.wasSick)
   const failing = changed.filter((one) => one.says === 'against' || (one.says !== 'nothing' && isTroubled(one)))
@@ -121,7 +121,7 @@ export function areMostWell(all: Witnesses): boolean {
 }
 
 /** Why the change is bad. With `isExcused`, failures have another cause. */
-function guiltOf(evidence: Evidence, isExcused: boolean): Finding | undefined {
+function guiltOf(evidence: Evidence, isExcused: boolean): VerdictFinding | undefined {
   const { witnesses: all, step = 0, watchMs } = evidence
   const against = saying(all, 'against')
   const certain = against.find(({ finding }) => finding?.cause !== 'failed')
@@ -179,9 +179,9 @@ function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
   })
 }
 
-function doubtOf(evidence: Evidence): Finding | undefined {
+function doubtOf(evidence: Evidence): VerdictFinding | undefined {
   const { witnesses: all, step, isRecovering } = evidence
-  const doubt = (cause: Cause, what: string | undefined, some: Witnesses): Finding => ({
+  const doubt = (cause: Cause, what: string | undefined, some: Witnesses): VerdictFinding => ({
     cause,
     reason: `${what} · that may have another cause`,
     isDoubt: true,
@@ -199,7 +199,7 @@ function doubtOf(evidence: Evidence): Finding | undefined {
   return against[0] && doubt(isRecovering ? 'common-failure' : 'lone-failure', quoted(against[0])?.reason, against)
 }
 
-function awaited(some: Witnesses): Finding | undefined {
+function awaited(some: Witnesses): VerdictFinding | undefined {
   const worst = some.find(({ finding }) => finding?.isDoubt) ?? some.find(({ finding }) => finding)
   const why = worst && quoted(worst)
   if (why?.isDoubt || some.length === 0) return why
@@ -215,7 +215,7 @@ export function goodMsOf({ witnesses, stepMs }: Evidence): number {
   return counted.reduce((ms, { wellMs }) => Math.min(ms, wellMs), stepMs)
 }
 
-function lackOfProof(evidence: Evidence): Finding | undefined {
+function lackOfProof(evidence: Evidence): VerdictFinding | undefined {
   const { witnesses: all, watchMs, step } = evidence
   const well = all.filter(isFor)
   // No later step is waiting for its turn.
@@ -238,7 +238,7 @@ function lackOfProof(evidence: Evidence): Finding | undefined {
 }
 
 /** One process without requests holds nothing up, but some process must have served one with the change. */
-function unobserved(well: Witnesses): Finding | undefined {
+function unobserved(well: Witnesses): VerdictFinding | undefined {
   const measured = well.filter(({ expected }) => expected.length > 0).map(idleMetricsOf)
   const idle = measured[0]?.find((metric) => measured.every((some) => some.includes(metric)))
   if (idle === undefined) return undefined
@@ -251,7 +251,7 @@ function unobserved(well: Witnesses): Finding | undefined {
 }
 
 /** No process is well with the change. Names the next to try it, which is never the last healthy one. */
-function withoutEvidence(evidence: Evidence): Finding | undefined {
+function withoutEvidence(evidence: Evidence): VerdictFinding | undefined {
   const { witnesses: all, step, stepMs, watchMs } = evidence
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
@@ -300,7 +300,7 @@ function withoutEvidence(evidence: Evidence): Finding | undefined {
 }
 
 /** A job is not expected to run. */
-function idleOf(all: Witnesses): Finding | undefined {
+function idleOf(all: Witnesses): VerdictFinding | undefined {
   const idle = all.filter(
     ({ isConcerned, isStandby, presence, process }) =>
       isConcerned && (isStandby || (presence === 'idle' && !process.placement?.job)),

@@ -6,7 +6,7 @@ import { jointVote } from '../../raft/quorum.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import { type MemberId, NONE } from '../../raft/types.js'
 import type { PeerRequests } from '../member/peer-requests.js'
-import type { Settings } from '../options.js'
+import type { FilledOptions } from '../options.js'
 import type { Trouble } from '../types.js'
 import { DiskWatch } from './disk-watch.js'
 import { LoadWatch } from './load-watch.js'
@@ -38,7 +38,7 @@ const writesPerElection = 4
 const electionsUntilCutOff = 3
 
 /** Judges this member by its progress, and hands the lead to a member that does much better. */
-export class Health {
+export class MemberHealth {
   readonly disk: DiskWatch
   /** Called when the kind of the trouble changes, or what follows from it. */
   readonly changed = new Listeners<[trouble: Trouble | undefined]>()
@@ -57,7 +57,7 @@ export class Health {
   #term = { number: 0, at: 0 }
   #isInDoubt = false
 
-  constructor(parts: HealthParts, { tickMs, electionTimeoutTicks, cpuMs }: Settings) {
+  constructor(parts: HealthParts, { tickMs, electionTimeoutTicks, cpuMs }: FilledOptions) {
     this.#parts = parts
     this.#tickMs = tickMs
     this.#cutOffMs = Math.max(limits.cutOffMs, electionsUntilCutOff * electionTimeoutTicks * tickMs)

@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, Keyspace, OperationResult, StoreReader } from '../../store/types.js'
-import type { Settings } from '../options.js'
+import type { FilledOptions } from '../options.js'
 import { type Delays, noDelays } from './delays.js'
 import { ExpiryQueue } from './expiry-queue.js'
 import { keyspaces, Renewers } from './renewers.js'
@@ -39,7 +39,7 @@ export interface LessorTimes {
 }
 
 /** Creates a lessor whose times derive from the member's election timeout. */
-export function newLessor({ electionTimeoutTicks, tickMs }: Settings, host: LessorHost): Lessor {
+export function newLessor({ electionTimeoutTicks, tickMs }: FilledOptions, host: LessorHost): Lessor {
   const electionMs = electionTimeoutTicks * tickMs
   const expiriesPerTickMax = limits.leaseExpiriesPerTickMax
   return new Lessor(host, { confirmMs: electionMs / 2, gapMs: electionMs, graceMs: 2 * electionMs, expiriesPerTickMax })

@@ -7,7 +7,7 @@ import type { MemberDisk, Recovered } from '../../storage/types.js'
 import { createStore } from '../../store/store.js'
 import { newestRecords } from '../../store/tables.js'
 import type { StateMachine } from '../../store/types.js'
-import type { MemberOptions, Settings } from '../options.js'
+import type { FilledOptions, MemberOptions } from '../options.js'
 
 /** A member's Raft core, log and store, as loaded from disk. */
 export interface Engine {
@@ -23,7 +23,7 @@ export interface Engine {
  * Loads the member from disk. Rejects with E_LOST_TAIL or E_CORRUPT for the damaged folder of a single voter, which
  * has no peers to recover from.
  */
-export async function loadEngine(options: MemberOptions, settings: Settings): Promise<Engine> {
+export async function loadEngine(options: MemberOptions, settings: FilledOptions): Promise<Engine> {
   const { recovered, reader } = options.disk
   const confState = initialConfState(recovered, options)
   const recovering = recovered.condition === 'recovering' && !(await isRepaired(options, confState))
@@ -95,7 +95,7 @@ function loadLog({ flush, entries, hardState }: Recovered, confState: ConfState)
   return log
 }
 
-function newRawNode(log: MemoryStorage, { disk, random }: MemberOptions, settings: Settings): RawNode {
+function newRawNode(log: MemoryStorage, { disk, random }: MemberOptions, settings: FilledOptions): RawNode {
   const { identity, flush } = disk.recovered
   return new RawNode({
     id: identity.memberId,

@@ -8,7 +8,7 @@ import type { Command, CommandResult, Keyspace, StoreReader } from '../../store/
 import { Compactor } from '../flush/compactor.js'
 import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
-import { Health } from '../health/health.js'
+import { MemberHealth } from '../health/health.js'
 import { agesTopic, delayedTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
 import { type Lessor, newLessor } from '../leases/lessor.js'
 import { Renewals } from '../leases/renewals.js'
@@ -19,7 +19,7 @@ import { Recovery } from '../membership/recovery.js'
 import { RemovalNotices } from '../membership/removal-notice.js'
 import { Shutdown } from '../membership/shutdown.js'
 import { StepDown } from '../membership/step-down.js'
-import type { MemberOptions, Settings } from '../options.js'
+import type { FilledOptions, MemberOptions } from '../options.js'
 import { WritePath } from '../writes/write-path.js'
 import type { Engine } from './boot.js'
 import { loopHost } from './loop-host.js'
@@ -65,10 +65,15 @@ export interface MemberParts {
   readonly membership: Membership
   readonly peers: Peers
   readonly loop: ReadyLoop
-  readonly health: Health
+  readonly health: MemberHealth
 }
 
-export function assemble(options: MemberOptions, settings: Settings, engine: Engine, host: PartsHost): MemberParts {
+export function assemble(
+  options: MemberOptions,
+  settings: FilledOptions,
+  engine: Engine,
+  host: PartsHost,
+): MemberParts {
   const { disk, clock, random, transport } = options
   const { raw, log, store, confState } = engine
   const { logger, fault, closed, halted } = host
@@ -251,7 +256,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     queue: writePath.queue,
     applied: () => store.appliedIndex,
   })
-  const health = new Health(
+  const health = new MemberHealth(
     {
       raw,
       clock,

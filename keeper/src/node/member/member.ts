@@ -7,7 +7,7 @@ import type { MemberDisk } from '../../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, Keyspace, StoreReader } from '../../store/types.js'
 import type { Flusher } from '../flush/flusher.js'
 import type { Delays } from '../leases/delays.js'
-import { type MemberOptions, type Settings, settingsOf } from '../options.js'
+import { type FilledOptions, type MemberOptions, settingsOf } from '../options.js'
 import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember, Trouble } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
@@ -36,7 +36,7 @@ export async function startMember(options: MemberOptions): Promise<StartedMember
 class RunningMember implements StartedMember {
   readonly store: StoreReader
   readonly #options: MemberOptions
-  readonly #settings: Settings
+  readonly #settings: FilledOptions
   readonly #engine: Engine
   readonly #logger: Logger
   readonly #parts: MemberParts
@@ -48,7 +48,7 @@ class RunningMember implements StartedMember {
   #fault: KeeperError | undefined
   #stopping: Promise<void> | undefined
 
-  constructor(options: MemberOptions, settings: Settings, engine: Engine) {
+  constructor(options: MemberOptions, settings: FilledOptions, engine: Engine) {
     this.store = engine.store
     this.#options = options
     this.#settings = settings

@@ -1,7 +1,7 @@
 import { type CancelTimer, type Clock, untilNext } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { RawNode } from '../../raft/raw-node.js'
-import type { Settings } from '../options.js'
+import type { FilledOptions } from '../options.js'
 import type { MemberParts } from './member-parts.js'
 
 export interface TickerHost {
@@ -18,14 +18,14 @@ export interface TickerHost {
  */
 export class Ticker {
   readonly #parts: MemberParts
-  readonly #settings: Settings
+  readonly #settings: FilledOptions
   readonly #host: TickerHost
   #cancel: CancelTimer = () => {}
   #isStopped = false
   /** Raft's last index at the last wake-up. */
   #lastIndex = 0
 
-  constructor(parts: MemberParts, settings: Settings, host: TickerHost) {
+  constructor(parts: MemberParts, settings: FilledOptions, host: TickerHost) {
     this.#parts = parts
     this.#settings = settings
     this.#host = host

@@ -2,7 +2,7 @@ import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { MemberId } from '../../raft/types.js'
 import { joinBatch, openBatch } from '../../store/commands/command-codec.js'
 import type { PeerMessage } from '../../transport/types.js'
-import type { Bundle, Group } from './proposal-queue.js'
+import type { Bundle, BundleGroup } from './proposal-queue.js'
 
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 type Send = (to: MemberId, messages: readonly PeerMessage[]) => void
@@ -15,7 +15,7 @@ export class Forwarding {
   readonly #send: Send
   readonly #incarnation: string
   readonly #timeoutTicks: number
-  readonly #sent = new Map<string, { readonly group: Group; readonly term: number; ticksLeft: number }>()
+  readonly #sent = new Map<string, { readonly group: BundleGroup; readonly term: number; ticksLeft: number }>()
   /** Ids accepted in `#acceptedTerm`, oldest first. */
   readonly #acceptedIds = new Set<string>()
   #acceptedTerm = 0
@@ -40,7 +40,7 @@ export class Forwarding {
     return 0
   }
 
-  forward(group: Group, leader: MemberId, term: number): void {
+  forward(group: BundleGroup, leader: MemberId, term: number): void {
     const id = `${this.#incarnation}/${++this.#sequence}`
     this.#sent.set(id, { group, term, ticksLeft: this.#timeoutTicks })
     this.#count += group.count

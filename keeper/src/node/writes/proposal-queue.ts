@@ -21,13 +21,13 @@ const batchHeaderBytes = 64
 /** The size limit for the commands of one entry. */
 export const commandsBytesMax = limits.entryBytesMax - batchHeaderBytes
 
-export interface Group {
+export interface BundleGroup {
   readonly bundles: readonly Bundle[]
   /** The number of commands in the bundles. */
   readonly count: number
 }
 
-export const groupOf = (bundles: readonly Bundle[]): Group => ({
+export const groupOf = (bundles: readonly Bundle[]): BundleGroup => ({
   bundles,
   count: bundles.reduce((sum, { commands }) => sum + commands.count, 0),
 })
@@ -57,7 +57,7 @@ export class ProposalQueue {
   }
 
   /** The bundles of the next entry, still in the queue; undefined when it is empty. */
-  peek(): Group | undefined {
+  peek(): BundleGroup | undefined {
     const first = this.#waiting[0]
     if (!first) return undefined
     const bundles: Bundle[] = []
@@ -71,7 +71,7 @@ export class ProposalQueue {
   }
 
   /** Removes the group that `peek` returned. */
-  remove(group: Group): void {
+  remove(group: BundleGroup): void {
     this.#waiting = this.#waiting.slice(group.bundles.length)
     this.#commands -= group.count
   }
@@ -97,7 +97,7 @@ export class ProposalQueue {
 }
 
 /** Encodes an entry with the leader's timestamp and random seed, so that applying it is deterministic. */
-export function stampBatch({ bundles }: Group, clock: Clock, random: Random): Uint8Array {
+export function stampBatch({ bundles }: BundleGroup, clock: Clock, random: Random): Uint8Array {
   const seed = Buffer.from(random.bytes(8)).readBigInt64LE()
   const wallMs = Math.max(0, Math.floor(clock.wall()))
   return joinBatch(
@@ -107,7 +107,7 @@ export function stampBatch({ bundles }: Group, clock: Clock, random: Random): Ui
 }
 
 /** Reports to each bundle of an appended group its position in the log. */
-export function placeGroup(group: Group, index: number, term: number): void {
+export function placeGroup(group: BundleGroup, index: number, term: number): void {
   let offset = 0
   for (const bundle of group.bundles) {
     bundle.placed({ index, term, offset })

@@ -9,7 +9,7 @@ import { Forwarding } from './forwarding.js'
 import { GroupCommit } from './group-commit.js'
 import { groupOf, ProposalQueue, placeGroup, stampBatch } from './proposal-queue.js'
 import { Waiters } from './waiters.js'
-import { Writes, type WritesParts } from './writes.js'
+import { WriteAdmission, type WritesParts } from './writes.js'
 
 export interface WritePathParts extends Pick<WritesParts, 'quotaRefusal' | 'useReserve' | 'closed' | 'wake'> {
   readonly raw: RawNode
@@ -30,7 +30,7 @@ export interface WritePathParts extends Pick<WritesParts, 'quotaRefusal' | 'useR
 export class WritePath {
   readonly queue: ProposalQueue
   readonly forwarding: Forwarding
-  readonly writes: Writes
+  readonly writes: WriteAdmission
   readonly #parts: WritePathParts
   readonly #groupCommit: GroupCommit
   readonly #waiters: Waiters
@@ -42,7 +42,7 @@ export class WritePath {
     this.queue = new ProposalQueue(timeoutTicks)
     this.forwarding = new Forwarding({ send, incarnation, timeoutTicks })
     this.#waiters = new Waiters({ applied, timeoutTicks })
-    this.writes = new Writes({
+    this.writes = new WriteAdmission({
       ...parts,
       queue: this.queue,
       waiters: this.#waiters,

@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import type { Command, CommandResult, Operation } from '../../store/types.js'
 import { commandsBytesMax, ProposalQueue } from './proposal-queue.js'
 import { Waiters } from './waiters.js'
-import { Writes } from './writes.js'
+import { WriteAdmission } from './writes.js'
 
 const put = (key: string, valueBytes = 1): Command => {
   const asked = { prevKv: false, revisionSuffix: false, ignoreValue: false, ignoreLease: false }
@@ -22,10 +22,10 @@ const command: Command = { principal: 'test', body: { kind: 'compact', keyspace:
 function makeWrites(
   elsewhere: number,
   quotaRefusal: () => KeeperError | undefined = () => undefined,
-): { writes: Writes; queue: ProposalQueue; waiters: Waiters } {
+): { writes: WriteAdmission; queue: ProposalQueue; waiters: Waiters } {
   const queue = new ProposalQueue(10)
   const waiters = new Waiters({ applied: 0, timeoutTicks: 10 })
-  const writes = new Writes({
+  const writes = new WriteAdmission({
     queue,
     waiters,
     quotaRefusal,

@@ -25,7 +25,7 @@ export interface WritesParts {
 }
 
 /** Admits, encodes and queues commands, and returns their results to the callers. */
-export class Writes {
+export class WriteAdmission {
   readonly #parts: WritesParts
 
   constructor(parts: WritesParts) {

@@ -1,6 +1,6 @@
 import type { handleServerStreamingCall, handleUnaryCall, UntypedServiceImplementation } from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
-import { Changes } from '../../base/change-flag.js'
+import { ChangeFlag } from '../../base/change-flag.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Calls } from './calls.js'
 
@@ -22,9 +22,9 @@ const known = new Set([
 ])
 
 /** grpc.health.v1: every service serves when the member is ready, and none when it is not. */
-export class Health {
+export class GrpcHealth {
   readonly #ready: () => boolean
-  readonly #watches = new Set<Changes>()
+  readonly #watches = new Set<ChangeFlag>()
   #isClosed = false
 
   constructor(ready: () => boolean) {
@@ -49,7 +49,7 @@ export class Health {
         return this.#status(service)
       }),
       Watch: calls.serverStream(async ({ service }, sink, { signal }) => {
-        const changes = new Changes(signal)
+        const changes = new ChangeFlag(signal)
         this.#watches.add(changes)
         signal.addEventListener('abort', () => this.#watches.delete(changes), { once: true })
         let sent = ''

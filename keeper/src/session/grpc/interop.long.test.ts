@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { isPosix } from '../../../../test/harness/system.js'
 import { allocateShared } from '../../base/shared-bytes.js'
 import type { GrpcListenerOptions } from './grpc-listener.js'
-import { type Attached, openListener } from './testing/listener.js'
+import { type AttachedStream, openListener } from './testing/listener.js'
 
 const echo: grpc.ServiceDefinition = {
   Say: {
@@ -64,7 +64,7 @@ async function attach(client: grpc.Client) {
   call.on('error', () => {})
   call.write(Buffer.from('hello'))
   await expect.poll(() => fixture.attached[before]?.messages.length).toBe(1)
-  return { call, received, ended, own: fixture.attached[before] as Attached }
+  return { call, received, ended, own: fixture.attached[before] as AttachedStream }
 }
 
 const say = (client: grpc.Client, text: string): Promise<string> =>
@@ -193,7 +193,7 @@ describe('node:http2', () => {
         bytes += chunk.length
       })
       await once(stream, 'response')
-      const own = fixture.attached[0] as Attached
+      const own = fixture.attached[0] as AttachedStream
       const count = initialWindowSize === 1 ? 3 : 200
       const size = initialWindowSize === 1 ? 20 : 5_000
       for (let at = 0; at < count; at++) own.connection.send({ bytes: Buffer.alloc(size, at) })
@@ -206,7 +206,7 @@ describe('node:http2', () => {
     const session = connect({ initialWindowSize: 10 })
     const stream = request(session)
     await once(stream, 'response')
-    const own = fixture.attached[0] as Attached
+    const own = fixture.attached[0] as AttachedStream
     own.connection.send({ bytes: Buffer.alloc(20_000) })
     const acknowledged = once(session, 'localSettings')
     session.settings({ initialWindowSize: 50_000 })
@@ -223,7 +223,7 @@ describe('node:http2', () => {
     const stream = request(connect())
     await once(stream, 'response')
     stream.pause()
-    const own = fixture.attached[0] as Attached
+    const own = fixture.attached[0] as AttachedStream
     let writable = 0
     own.connection.onWritable(() => writable++)
     const frame = { bytes: Buffer.alloc(10_000) }

@@ -6,7 +6,7 @@ import { limits } from '../../base/limits.js'
 import type { SessionHub } from '../hub/hub.js'
 import { Calls } from './calls.js'
 import { GrpcListener, type GrpcListenerOptions } from './grpc-listener.js'
-import { Health } from './health-service.js'
+import { GrpcHealth } from './health-service.js'
 import type { LocalCalls } from './local-calls.js'
 import { addReflection } from './reflection.js'
 import type { Service } from './types.js'
@@ -44,7 +44,7 @@ export interface Api {
  */
 export async function startApi(options: ApiOptions): Promise<Api> {
   const { hub, logger } = options
-  const health = new Health(options.ready)
+  const health = new GrpcHealth(options.ready)
   const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax, options.timings)
   const server = makeServer(options, calls, health)
   const listener: GrpcListener = new GrpcListener({
@@ -82,7 +82,7 @@ const refuseRemoved: handleUnaryCall<unknown, never> = (_call, answer) =>
     details: `this keeper does not serve a command line that is so old: upgrade it to ${previousRelease.number} or later`,
   })
 
-function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, health: Health): Server {
+function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, health: GrpcHealth): Server {
   const server = new Server({
     'grpc.enable_channelz': 0,
     'grpc.max_receive_message_length': limits.messageBytesMax,

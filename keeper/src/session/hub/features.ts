@@ -1,6 +1,6 @@
 import { type Method, Serves, type Welcome } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import type { FrameHandler, FrameKind, SessionFeature } from '../feature.js'
+import type { ClientFrameKind, FrameHandler, SessionFeature } from '../feature.js'
 import type { CallHandler, CallHandlers } from '../stream/calls.js'
 import type { Session } from '../stream/session.js'
 import { maskFreeText } from '../wire/free-text.js'
@@ -24,7 +24,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
     this.#all.push(feature)
   }
 
-  handlerOf(kind: FrameKind, session: Session): FrameHandler | undefined {
+  handlerOf(kind: ClientFrameKind, session: Session): FrameHandler | undefined {
     const isIgnored = session.isCompanion && !this.#all.some(({ ofCompanions }) => ofCompanions?.includes(kind))
     return isIgnored ? () => {} : this.#handlers.get(kind)
   }

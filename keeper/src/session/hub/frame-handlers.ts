@@ -2,9 +2,9 @@
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import type { FrameHandler, FrameKind } from '../feature.js'
+import type { ClientFrameKind, FrameHandler } from '../feature.js'
 import type { HeartbeatReplies } from '../liveness/heartbeat-replies.js'
-import type { Renewals } from '../liveness/lease-renewals.js'
+import type { SessionRenewals } from '../liveness/lease-renewals.js'
 import type { SessionCalls } from '../stream/calls.js'
 import type { Requests } from '../stream/requests.js'
 import type { Session } from '../stream/session.js'
@@ -15,7 +15,7 @@ import type { SessionTable } from './session-table.js'
 export interface FrameHandlersOptions {
   readonly parts: HubComponents
   readonly table: SessionTable
-  readonly renewals: Renewals
+  readonly renewals: SessionRenewals
   readonly replies: HeartbeatReplies
   readonly requests: Requests
   readonly calls: SessionCalls
@@ -23,7 +23,7 @@ export interface FrameHandlersOptions {
 
 export class FrameHandlers {
   readonly #options: FrameHandlersOptions
-  readonly #builtIn: Partial<Record<FrameKind, FrameHandler>>
+  readonly #builtIn: Partial<Record<ClientFrameKind, FrameHandler>>
 
   constructor(options: FrameHandlersOptions) {
     const { requests, table } = options

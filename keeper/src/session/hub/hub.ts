@@ -9,7 +9,7 @@ import { ClusterRows } from '../../runtime/cluster-rows.js'
 import type { SessionFeature } from '../feature.js'
 import type { StreamHandler } from '../grpc/types.js'
 import { HeartbeatReplies } from '../liveness/heartbeat-replies.js'
-import { Renewals } from '../liveness/lease-renewals.js'
+import { SessionRenewals } from '../liveness/lease-renewals.js'
 import { ANONYMOUS, allRights, type Rights } from '../rights.js'
 import { SessionCalls } from '../stream/calls.js'
 import { ClientStream, type ClientStreamHost } from '../stream/client-stream.js'
@@ -47,7 +47,7 @@ export class SessionHub {
   readonly #parts: HubComponents
   readonly #table: SessionTable
   readonly #watch: LogWatch
-  readonly #renewals: Renewals
+  readonly #renewals: SessionRenewals
   readonly #replies: HeartbeatReplies
   readonly #queue: AdmissionQueue
   readonly #admission: Admission
@@ -70,7 +70,7 @@ export class SessionHub {
     this.#watch = new LogWatch(parts, this.#table)
     this.#watch.loadNamespace(DEFAULT_NAMESPACE)
     this.#replies = new HeartbeatReplies(parts, this.#table)
-    this.#renewals = new Renewals({
+    this.#renewals = new SessionRenewals({
       member,
       clock,
       logger,

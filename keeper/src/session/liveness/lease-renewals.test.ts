@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { silentLogger } from '../../base/logger.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { Renewals } from './lease-renewals.js'
+import { SessionRenewals } from './lease-renewals.js'
 
 function renewing() {
   const clock = new ManualClock()
@@ -12,7 +12,7 @@ function renewing() {
       return []
     },
   }
-  const renewals = new Renewals({ member, clock, logger: silentLogger, batchMs: 100, onUnknown() {} })
+  const renewals = new SessionRenewals({ member, clock, logger: silentLogger, batchMs: 100, onUnknown() {} })
   /** A routine renewal of another lease every 100 ms. */
   function stream(count) {
     for (let id = 1n; id <= count; id++) {

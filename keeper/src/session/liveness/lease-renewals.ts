@@ -4,7 +4,7 @@ import type { CancelTimer, Clock } from '../../base/clock.js'
 import type { Logger } from '../../base/logger.js'
 import type { Member } from '../../node/types.js'
 
-export interface RenewalsOptions {
+export interface SessionRenewalsOptions {
   readonly member: Member
   readonly clock: Clock
   readonly logger: Logger
@@ -16,14 +16,14 @@ export interface RenewalsOptions {
   mark?(ids: readonly bigint[]): (refused: ReadonlySet<bigint>) => void
 }
 
-export class Renewals {
-  readonly #options: RenewalsOptions
+export class SessionRenewals {
+  readonly #options: SessionRenewalsOptions
   /** The leases of the next batch, each with the time of its newest request. */
   #due = new Map<bigint, number>()
   #timer: { readonly at: number; readonly cancel: CancelTimer } | undefined
   #sentAt = Number.NEGATIVE_INFINITY
 
-  constructor(options: RenewalsOptions) {
+  constructor(options: SessionRenewalsOptions) {
     this.#options = options
   }
 

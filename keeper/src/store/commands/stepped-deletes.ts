@@ -6,7 +6,7 @@
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { type KeyRange, keyRange, sizeOf } from '../keys/key-range.js'
-import { type Change, expectKey, type KeyspaceState } from '../keys/keyspace.js'
+import { expectKey, type KeyspaceState, type RevisionEvents } from '../keys/keyspace.js'
 import { idBytes, numberBytes } from '../keys/kv-codec.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
@@ -46,7 +46,7 @@ export class SteppedBudget extends TxnBudget {
 export function deleteStep(
   { compares, success, failure }: Txn,
   keyspace: KeyspaceState,
-  change: Change,
+  change: RevisionEvents,
   isContinuation: boolean,
 ): OperationResult | undefined {
   const [operation] = success

@@ -3,14 +3,14 @@
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { keyRange, revisionSuffix } from '../keys/key-range.js'
-import type { Change, KeyspaceState } from '../keys/keyspace.js'
+import type { KeyspaceState, RevisionEvents } from '../keys/keyspace.js'
 import type { Compare, Comparison, KeyValue, Operation, OperationResult, PutOperation, Txn } from '../types.js'
 import type { TxnBudget } from './txn-budget.js'
 import { checkPut, checkTxn } from './txn-check.js'
 
 export interface TxnContext {
   readonly keyspace: KeyspaceState
-  readonly change: Change
+  readonly change: RevisionEvents
   /** Raft term of the entry. */
   readonly term: number
   readonly hasBlob: (hash: string) => boolean

@@ -15,7 +15,7 @@ import {
   pointerKey,
   writeHistory,
 } from './history-codec.js'
-import { type Part, packPart, writeIndex } from './parts.js'
+import { type HistoryPart, packPart, writeIndex } from './parts.js'
 
 /** A chunk is full at this size. */
 const CHUNK_BYTES = 32 * 1024
@@ -31,7 +31,7 @@ export interface HistoryChunk {
   readonly bytes: number
   readonly full: boolean
   /** Appends the record of revision `end`, and returns its size. `packed` has the revision's earlier events. */
-  append(events: readonly Event[], packed?: readonly Part[]): number
+  append(events: readonly Event[], packed?: readonly HistoryPart[]): number
   /** Undefined for a revision without parts. */
   parts(revision: number): readonly Buffer[] | undefined
   /** Returns a view of the revision's record, which is valid until the next append. */
@@ -72,7 +72,7 @@ class GrowingChunk implements HistoryChunk {
     return this.#to.length >= CHUNK_BYTES
   }
 
-  append(events: readonly Event[], packed?: readonly Part[]): number {
+  append(events: readonly Event[], packed?: readonly HistoryPart[]): number {
     if (anyPointed(events)) this.#pointed.push(this.end)
     const begin = this.#to.length
     const bytesBefore = this.bytes
@@ -85,7 +85,7 @@ class GrowingChunk implements HistoryChunk {
     return this.bytes - bytesBefore - LENGTH_BYTES
   }
 
-  #appendParts(parts: readonly Part[]): void {
+  #appendParts(parts: readonly HistoryPart[]): void {
     writeIndex(this.#to, parts)
     const records = parts.map(({ record }) => record)
     this.#parts.set(this.end, records)

@@ -13,7 +13,7 @@ import {
   type KeyRange,
   keyRange,
   overlap,
-  Page,
+  RangePage,
   readLimit,
 } from '../keys/key-range.js'
 import type { KeyspaceState } from '../keys/keyspace.js'
@@ -39,7 +39,7 @@ const STEP_POINTERS = 1_024
 const STEP_BYTES = 4 * 1024 * 1024
 const STEP_CHUNKS = 16
 
-export interface Past {
+export interface HistorySource {
   readonly keyspace: KeyspaceState
   readonly history: History
 }
@@ -65,9 +65,13 @@ interface Step {
  * Reads a range at an uncompacted past revision. `past` is called at each step, because a snapshot may replace the
  * state.
  */
-export async function rangeAt(past: () => Past, reader: StateReader, request: RangeRequest): Promise<RangeResult> {
+export async function rangeAt(
+  past: () => HistorySource,
+  reader: StateReader,
+  request: RangeRequest,
+): Promise<RangeResult> {
   past().keyspace.expectReadable(request.revision)
-  const page = new Page(readLimit(request), request.bytesMax)
+  const page = new RangePage(readLimit(request), request.bytesMax)
   let count = 0
   let { low, high }: { low: Uint8Array | undefined; high: Uint8Array | undefined } = keyRange(request)
   while (low && !(request.withoutCount && page.full) && (high === undefined || compareBytes(low, high) < 0)) {
@@ -84,7 +88,7 @@ export async function rangeAt(past: () => Past, reader: StateReader, request: Ra
 }
 
 /** The synchronous part of a step: reads memory and opens the disk's view. */
-function takeStep({ keyspace, history }: Past, reader: StateReader, range: KeyRange, revision: number): Step {
+function takeStep({ keyspace, history }: HistorySource, reader: StateReader, range: KeyRange, revision: number): Step {
   const changed = new Map<string, Change>()
   const newest = readNewest(keyspace, range, revision, changed)
   const low = pointerBound(keyspace.keyspace, range.low)
@@ -138,7 +142,7 @@ function readNewest(
 
 /** Completes a step from disk. It may end the step early, so use the returned `next`. */
 async function finishStep(
-  past: () => Past,
+  past: () => HistorySource,
   reader: StateReader,
   { changed, kvs, disk, next: end }: Step,
   revision: number,
@@ -161,7 +165,7 @@ async function finishStep(
  * sparse pointers this takes several rounds.
  */
 async function versionsAt(
-  past: () => Past,
+  past: () => HistorySource,
   reader: StateReader,
   changes: readonly Change[],
   revision: number,
@@ -185,7 +189,10 @@ async function versionsAt(
 }
 
 /** Returns a function that reads a key's version before a change. It caches the last record or part. */
-function versionReader(past: () => Past, reader: StateReader): (change: Change) => Promise<KeyValue | undefined> {
+function versionReader(
+  past: () => HistorySource,
+  reader: StateReader,
+): (change: Change) => Promise<KeyValue | undefined> {
   const recordOf = recordReader(past, reader)
   let last: { readonly revision: number; readonly versions: Map<string, KeyValue | undefined> } | undefined
   return async ({ key, revision }) => {
@@ -203,7 +210,7 @@ function versionReader(past: () => Past, reader: StateReader): (change: Change) 
 }
 
 /** Returns a function that reads one revision's record from memory or disk. It caches the last chunk. */
-function recordReader(past: () => Past, reader: StateReader): (revision: number) => Promise<Uint8Array> {
+function recordReader(past: () => HistorySource, reader: StateReader): (revision: number) => Promise<Uint8Array> {
   let chunk: Chunk | undefined
   return async (revision) => {
     const known = chunk?.records[revision - chunk.first] ?? past().history.record(revision)
@@ -215,7 +222,7 @@ function recordReader(past: () => Past, reader: StateReader): (revision: number)
 
 /** The events of a revision. A large one comes part by part, without the parts that lie outside `range`. */
 async function* eventsOf(
-  past: () => Past,
+  past: () => HistorySource,
   reader: StateReader,
   revision: number,
   record: Uint8Array,
@@ -240,7 +247,7 @@ interface Chunk {
 }
 
 /** The chunk on disk that holds `revision`. Throws E_COMPACTED, E_CORRUPT. */
-async function readChunkOf(past: () => Past, reader: StateReader, revision: number): Promise<Chunk> {
+async function readChunkOf(past: () => HistorySource, reader: StateReader, revision: number): Promise<Chunk> {
   const { keyspace } = past().keyspace
   const [low, high] = [historyKey(keyspace, 0), historyKey(keyspace, revision + 1)]
   for await (const { key, value } of reader.iterate({ low, high, reverse: true, limit: 1 })) {
@@ -258,7 +265,7 @@ function missing(keyspace: KeyspaceState, revision: number): KeeperError {
 
 /** Events from revision `from` to the newest one at the call, for keys in the range, in order. */
 export async function* eventsSince(
-  past: () => Past,
+  past: () => HistorySource,
   reader: StateReader,
   from: number,
   range: KeyRange,
@@ -278,7 +285,12 @@ export async function* eventsSince(
 }
 
 /** Reads a batch of revisions from disk, starting at `first`, so that no iterator stays open for a slow consumer. */
-async function readRecords(past: () => Past, reader: StateReader, first: number, to: number): Promise<Uint8Array[]> {
+async function readRecords(
+  past: () => HistorySource,
+  reader: StateReader,
+  first: number,
+  to: number,
+): Promise<Uint8Array[]> {
   const begin = await readChunkOf(past, reader, first)
   const { keyspace } = begin
   const records: Uint8Array[] = []

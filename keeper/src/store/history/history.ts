@@ -11,7 +11,7 @@ import { StateHash } from '../pages/state-hash.js'
 import type { Event, Keyspace, StatePut } from '../types.js'
 import { type HistoryChunk, newChunk } from './history-chunk.js'
 import { endedKeys, pointerKey } from './history-codec.js'
-import type { Part } from './parts.js'
+import type { HistoryPart } from './parts.js'
 
 const EMPTY = Buffer.alloc(0)
 /** Pointers built per call of `indexSome`. */
@@ -50,7 +50,7 @@ export class History {
   }
 
   /** Appends the next revision's record, and returns its size. `packed` has the revision's earlier events. */
-  append(events: readonly Event[], packed?: readonly Part[]): number {
+  append(events: readonly Event[], packed?: readonly HistoryPart[]): number {
     let last = this.#chunks.length > this.#taken ? this.#chunks.at(-1) : undefined
     if (!last || last.full) {
       last = newChunk(this.#next)

@@ -13,7 +13,7 @@ import { INDEX_FORMAT, writeHistory } from './history-codec.js'
 /** The size of a full part. It affects the state hash, so other values need a new cluster version. */
 export const PART = { keys: 4_096, bytes: 2 * 1024 * 1024 } as const
 
-export interface Part {
+export interface HistoryPart {
   readonly record: Buffer
   readonly low: Uint8Array
   readonly high: Uint8Array
@@ -27,7 +27,7 @@ export const eventBytes = ({ kv, prevKv }: Event): number =>
   kv.key.length + kv.value.length + (prevKv?.value.length ?? 0)
 
 /** Encodes events as one part. `events` must not be empty. */
-export function packPart(events: readonly Event[]): Part {
+export function packPart(events: readonly Event[]): HistoryPart {
   const to = new ByteWriter(events.reduce((sum, event) => sum + eventBytes(event) + EVENT_FRAMING_BYTES, 0))
   writeHistory(to, events)
   const keys = events.map(({ kv }) => kv.key).sort(compareBytes)
@@ -35,7 +35,7 @@ export function packPart(events: readonly Event[]): Part {
 }
 
 /** Appends the index record that represents the parts in their chunk. */
-export function writeIndex(to: ByteWriter, parts: readonly Part[]): void {
+export function writeIndex(to: ByteWriter, parts: readonly HistoryPart[]): void {
   to.byte(INDEX_FORMAT).uint(parts.length)
   for (const { low, high } of parts) to.bytes(low).bytes(high)
 }

@@ -18,7 +18,7 @@ const KEY_VALUE_OVERHEAD_BYTES = 128
 export const sizeOf = ({ key, value }: KeyValue): number => key.length + value.length + KEY_VALUE_OVERHEAD_BYTES
 
 /** Collects key-values up to a count and a byte limit. The first one may exceed the byte limit. */
-export class Page {
+export class RangePage {
   readonly kvs: KeyValue[] = []
   #limit: number
   #bytes: number

@@ -5,14 +5,14 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { eventBytes, PART, type Part, packPart } from '../history/parts.js'
+import { eventBytes, type HistoryPart, PART, packPart } from '../history/parts.js'
 import { packJournal } from '../pages/journal.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap, Visit } from '../pages/paged-map.js'
 import { type BatchLimit, takeRecords } from '../pages/take-records.js'
 import type { TreeEvent } from '../tree/types.js'
 import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from '../types.js'
-import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit, unneededFirst } from './key-range.js'
+import { finishRange, isSingle, type KeyRange, keyRange, RangePage, readLimit, unneededFirst } from './key-range.js'
 import { decodeKv, decodeLease, encodeKv, encodeLease, idBytes, type LeaseRow, prefixEnd, readId } from './kv-codec.js'
 
 /** The tables of one keyspace; see tables.ts. */
@@ -24,7 +24,7 @@ export interface KeyspaceTables {
 }
 
 /** One command's changes: all events of one revision. */
-export interface Change {
+export interface RevisionEvents {
   /** Revision of whatever the command writes. */
   readonly revision: number
   readonly wallMs: number
@@ -33,7 +33,7 @@ export interface Change {
   /** Bytes of the keys and values in `events`. */
   eventBytes: number
   /** The earlier events of a large change, encoded to save memory. Undefined if events must not be packed. */
-  readonly packed: Part[] | undefined
+  readonly packed: HistoryPart[] | undefined
   readonly treeEvents: TreeEvent[]
   /** Leases that the command has ended. */
   readonly revoked: bigint[]
@@ -74,7 +74,7 @@ export class KeyspaceState {
 
   /** The newest versions of a range, up to `limit` keys and `bytes` bytes. The first one may exceed `bytes`. */
   read(range: KeyRange, limit: number, bytes = Number.POSITIVE_INFINITY, skip = 0): KeyValue[] {
-    const found = new Page(limit, bytes)
+    const found = new RangePage(limit, bytes)
     if (found.full) return []
     const { kv } = this.tables
     const add: Visit = (page, slot) => {
@@ -97,7 +97,7 @@ export class KeyspaceState {
   }
 
   /** Writes a key and returns its previous version. Throws E_LEASE_NOT_FOUND, E_INVALID_ARGUMENT or E_TOO_LARGE. */
-  put(key: Uint8Array, value: Uint8Array, lease: bigint, change: Change): KeyValue | undefined {
+  put(key: Uint8Array, value: Uint8Array, lease: bigint, change: RevisionEvents): KeyValue | undefined {
     expectKey(key)
     if (value.length > limits.valueBytesMax)
       throw new KeeperError('E_TOO_LARGE', `value of ${value.length} bytes, limit ${limits.valueBytesMax}`)
@@ -120,7 +120,7 @@ export class KeyspaceState {
   }
 
   /** Deletes the first keys of a range, and gives their last versions. */
-  deleteFirst(range: KeyRange, change: Change, most: BatchLimit = PART): KeyValue[] {
+  deleteFirst(range: KeyRange, change: RevisionEvents, most: BatchLimit = PART): KeyValue[] {
     return takeRecords(this.tables.kv, range.low, range.high, most).map(({ key, value }) => {
       const kv = decodeKv(key, value)
       this.#moveLease(key, kv.lease, 0n)
@@ -130,7 +130,7 @@ export class KeyspaceState {
   }
 
   /** Grants a lease; `id` 0n picks a free id. Throws E_LEASE_EXISTS or E_INVALID_ARGUMENT. */
-  grant(id: bigint, ttlSeconds: number, change: Change): Lease {
+  grant(id: bigint, ttlSeconds: number, change: RevisionEvents): Lease {
     if (id < 0n) throw new KeeperError('E_INVALID_ARGUMENT', `lease id ${id} is negative`)
     if (ttlSeconds > limits.leaseTtlSecondsMax)
       throw new KeeperError('E_INVALID_ARGUMENT', `lease of ${ttlSeconds} s, limit ${limits.leaseTtlSecondsMax}`)
@@ -143,7 +143,7 @@ export class KeyspaceState {
   }
 
   /** Deletes the lease and its keys, in key order. Throws E_LEASE_NOT_FOUND. */
-  revoke(id: bigint, change: Change): void {
+  revoke(id: bigint, change: RevisionEvents): void {
     // `#leaseRow` throws if the lease does not exist.
     this.#leaseRow(id)
     const prefix = idBytes(id)
@@ -197,7 +197,7 @@ export class KeyspaceState {
   }
 
   /** Emits the delete event for a key that was removed from the table. */
-  #deleted(kv: KeyValue, change: Change): void {
+  #deleted(kv: KeyValue, change: RevisionEvents): void {
     const tombstone: KeyValue = {
       key: kv.key,
       value: EMPTY,
@@ -209,7 +209,7 @@ export class KeyspaceState {
     this.#emit(change, { keyspace: this.keyspace, type: 'delete', kv: tombstone, prevKv: kv })
   }
 
-  #emit(change: Change, event: Event): void {
+  #emit(change: RevisionEvents, event: Event): void {
     const { events, packed } = change
     if (packed && (events.length >= PART.keys || change.eventBytes >= PART.bytes)) {
       packed.push(packPart(events.splice(0)))
@@ -243,7 +243,7 @@ export class KeyspaceState {
     return payload
   }
 
-  #freeId(change: Change): bigint {
+  #freeId(change: RevisionEvents): bigint {
     for (;;) {
       const id = change.nextId()
       if (id !== 0n && !this.tables.leases.has(idBytes(id))) return id

@@ -1,10 +1,10 @@
 /**
- * Values too large for a page, by id. With a `ValueSource` they leave memory once they are flushed, and are read
+ * Values too large for a page, by id. With a `FlushedValues` they leave memory once they are flushed, and are read
  * from disk on demand, because most large values are old and rarely read.
  */
 
 /** Reads flushed values from disk. */
-export interface ValueSource {
+export interface FlushedValues {
   /** Binds the source to the current state on disk, because a later snapshot reuses the ids for other values. */
   begin(): void
   /** Throws E_UNAVAILABLE while the disk cannot be read, E_CORRUPT. */
@@ -17,7 +17,7 @@ const LARGE_BYTES_MIN = 8 * 1024
 const largeBytes = (length: number): number => (length < LARGE_BYTES_MIN ? 0 : length)
 
 export class OverflowValues {
-  readonly #source: ValueSource | undefined
+  readonly #source: FlushedValues | undefined
   #nextId = 1
   readonly #inMemory = new Map<number, Buffer>()
   /** Id → size, for values that are only on disk. */
@@ -30,7 +30,7 @@ export class OverflowValues {
   /** The ids of dropped values that the next flush must delete from disk. */
   #freed: number[] = []
 
-  constructor(source?: ValueSource) {
+  constructor(source?: FlushedValues) {
     this.#source = source
   }
 
@@ -48,9 +48,9 @@ export class OverflowValues {
     return id
   }
 
-  /** The caller must not modify the result. Throws like `ValueSource.read`. */
+  /** The caller must not modify the result. Throws like `FlushedValues.read`. */
   get(id: number): Buffer {
-    return this.#inMemory.get(id) ?? (this.#source as ValueSource).read(id)
+    return this.#inMemory.get(id) ?? (this.#source as FlushedValues).read(id)
   }
 
   has(id: number): boolean {

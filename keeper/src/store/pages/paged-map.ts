@@ -5,7 +5,7 @@
  */
 
 import type { Journal } from './journal.js'
-import { OverflowValues, type ValueSource } from './overflow-values.js'
+import { type FlushedValues, OverflowValues } from './overflow-values.js'
 import {
   bigId,
   compareKey,
@@ -66,7 +66,7 @@ export class PagedMap {
   #lastFound = false
 
   /** With a `source`, overflow values leave memory once they are flushed. */
-  constructor(table: number, hash: StateHash, journal: Journal, source?: ValueSource) {
+  constructor(table: number, hash: StateHash, journal: Journal, source?: FlushedValues) {
     this.table = table
     this.#hash = hash
     this.journal = journal

@@ -42,7 +42,7 @@ function avalanche(lane: number): number {
 }
 
 /** A piece of a buffer: a key or value as it lies in its page. */
-export interface Span {
+export interface ByteSpan {
   readonly bytes: Uint8Array
   readonly from: number
   readonly to: number
@@ -61,11 +61,11 @@ export class StateHash {
   }
 
   /** As `add`, for a key that lies in a page. */
-  addSpans(table: number, key: Span, value: Span): void {
+  addSpans(table: number, key: ByteSpan, value: ByteSpan): void {
     this.#record(table, key.bytes, key.from, key.to, value.bytes, value.from, value.to, 1)
   }
 
-  subtractSpans(table: number, key: Span, value: Span): void {
+  subtractSpans(table: number, key: ByteSpan, value: ByteSpan): void {
     this.#record(table, key.bytes, key.from, key.to, value.bytes, value.from, value.to, -1)
   }
 

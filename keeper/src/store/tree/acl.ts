@@ -3,17 +3,17 @@
  * cluster version.
  */
 
-import { type Acl, type Identity, Permission } from './types.js'
+import { type Acl, type AuthIdentity, Permission } from './types.js'
 
 /** `world:anyone:cdrwa` */
 export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: Permission.all }]
 
 /** True if the ACL gives any of the `permissions` to any of the identities. A `super` identity passes every ACL. */
-export const permits = (acl: Acl, permissions: number, identities: readonly Identity[]): boolean =>
+export const permits = (acl: Acl, permissions: number, identities: readonly AuthIdentity[]): boolean =>
   acl.some((entry) => (entry.permissions & permissions) !== 0 && covers(entry, identities)) ||
   identities.some(({ scheme }) => scheme === 'super')
 
-const covers = (entry: Identity, identities: readonly Identity[]): boolean =>
+const covers = (entry: AuthIdentity, identities: readonly AuthIdentity[]): boolean =>
   entry.scheme === 'world' ||
   identities.some(
     ({ scheme, id }) => scheme === entry.scheme && (scheme === 'ip' ? isInNetwork(id, entry.id) : id === entry.id),

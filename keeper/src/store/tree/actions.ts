@@ -3,12 +3,12 @@
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { TxnOutcome } from '../commands/txn.js'
-import type { Change } from '../keys/keyspace.js'
+import type { RevisionEvents } from '../keys/keyspace.js'
 import { rollback } from '../pages/journal.js'
 import type { State } from '../state.js'
 import { openAcl } from './acl.js'
 import { applyEdit, importNodes } from './edits.js'
-import { applyOperation, deleteLeaf, isExpired, newZnode, type Step, type Writer } from './operations.js'
+import { applyOperation, deleteLeaf, isExpired, newZnode, type Step, type TreeWriter } from './operations.js'
 import { parentOf, type Tree } from './tree.js'
 import {
   type Attached,
@@ -16,11 +16,11 @@ import {
   Permission,
   type RequestOutcome,
   type TreeAction,
+  type TreeCommandResult,
   type TreeEdit,
   type TreeOperation,
-  type TreeResult,
   type TreeSession,
-  type Written,
+  type WrittenNode,
   ZXIDS_PER_EPOCH,
 } from './types.js'
 
@@ -31,7 +31,11 @@ const EPOCH_STEP_MAX = 1_000
  * Executes one action. Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED (the
  * path is closed for a migration), and E_CONFLICT for an import.
  */
-export function executeTree(action: TreeAction, state: State, change: Change): TxnOutcome & { tree?: TreeResult } {
+export function executeTree(
+  action: TreeAction,
+  state: State,
+  change: RevisionEvents,
+): TxnOutcome & { tree?: TreeCommandResult } {
   const { tree } = state
   switch (action.kind) {
     case 'open': {
@@ -78,7 +82,7 @@ export function executeTree(action: TreeAction, state: State, change: Change): T
 }
 
 /** Applies Keeper's own edits to the tree, all under one zxid. Throws E_CONFLICT for an import. */
-export function editTree(edits: readonly TreeEdit[], tree: Tree, change: Change): void {
+export function editTree(edits: readonly TreeEdit[], tree: Tree, change: RevisionEvents): void {
   if (tree.zxid === 0) throw new KeeperError('E_CONFLICT', 'the tree has not begun')
   const leastZxid = edits.reduce((most, edit) => Math.max(most, edit.kind === 'import' ? edit.zxid : 0), 0)
   const applyAll = (step: Step): void => {
@@ -88,7 +92,7 @@ export function editTree(edits: readonly TreeEdit[], tree: Tree, change: Change)
 }
 
 /** Ends the session that has this lease, if there is one, and deletes its ephemeral nodes. Never fails. */
-export function endTreeSession(session: bigint, tree: Tree, change: Change): void {
+export function endTreeSession(session: bigint, tree: Tree, change: RevisionEvents): void {
   if (!tree.deleteSession(session)) return
   change.treeEvents.push({ type: 'detached', session })
   inOneStep(tree, change, (step) => {
@@ -122,7 +126,7 @@ function expectOpen(tree: Tree, operation: TreeOperation): void {
   else tree.expectOpen(operation.path, operation.kind === 'create')
 }
 
-function inOneStep(tree: Tree, { wallMs, treeEvents }: Change, act: (step: Step) => void, leastZxid = 0): void {
+function inOneStep(tree: Tree, { wallMs, treeEvents }: RevisionEvents, act: (step: Step) => void, leastZxid = 0): void {
   const zxid = Math.max(tree.zxid + 1, leastZxid)
   act({ tree, zxid, wallMs, events: treeEvents })
   tree.zxid = zxid
@@ -131,13 +135,13 @@ function inOneStep(tree: Tree, { wallMs, treeEvents }: Change, act: (step: Step)
 
 function applyRequest(
   operations: readonly TreeOperation[],
-  writer: Writer,
+  writer: TreeWriter,
   { tree, journal }: State,
-  { wallMs, treeEvents: events }: Change,
+  { wallMs, treeEvents: events }: RevisionEvents,
 ): RequestOutcome {
   const step = { tree, zxid: tree.zxid + 1, wallMs, events }
   const eventsBefore = events.length
-  const written: Written[] = []
+  const written: WrittenNode[] = []
   for (const operation of operations) {
     const result = applyOperation(operation, writer, step)
     // A number is a ZooKeeper error code. The whole request fails, and takes no zxid.
@@ -154,7 +158,7 @@ function applyRequest(
   return { zxid: step.zxid, code: Code.ok, written }
 }
 
-function begin(storeEpoch: number, { tree, system }: State, change: Change): void {
+function begin(storeEpoch: number, { tree, system }: State, change: RevisionEvents): void {
   // A zxid of 0 means that the tree is unused. It gets the nodes that a new ZooKeeper has.
   if (tree.zxid === 0) {
     const empty = newZnode(0, 0, openAcl)

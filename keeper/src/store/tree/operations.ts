@@ -5,14 +5,14 @@ import { permits } from './acl.js'
 import { parentOf, type Tree } from './tree.js'
 import {
   type Acl,
+  type AuthIdentity,
   Code,
   type CreateOperation,
   EventType,
-  type Identity,
   Permission,
   type TreeEvent,
   type TreeOperation,
-  type Written,
+  type WrittenNode,
   type Znode,
 } from './types.js'
 
@@ -24,15 +24,15 @@ export interface Step {
   readonly events: TreeEvent[]
 }
 
-export interface Writer {
+export interface TreeWriter {
   readonly session: bigint
-  readonly identities: readonly Identity[]
+  readonly identities: readonly AuthIdentity[]
 }
 
 const needed = { check: Permission.read, setData: Permission.write, setAcl: Permission.admin } as const
 
 /** Gives the node as it is afterwards, or an error code. An operation that fails changes nothing. */
-export function applyOperation(operation: TreeOperation, writer: Writer, step: Step): Written | number {
+export function applyOperation(operation: TreeOperation, writer: TreeWriter, step: Step): WrittenNode | number {
   if (operation.kind === 'refused') return operation.code
   if (operation.kind === 'create') return create(operation, writer, step)
   const { path, version } = operation
@@ -96,7 +96,7 @@ export const newZnode = (zxid: number, wallMs: number, acl: Acl): Znode => ({
   acl,
 })
 
-function create(operation: CreateOperation, { session, identities }: Writer, step: Step): Written | number {
+function create(operation: CreateOperation, { session, identities }: TreeWriter, step: Step): WrittenNode | number {
   const { tree, zxid } = step
   const parent = tree.node(parentOf(operation.path))
   if (!parent) return Code.noNode
@@ -131,7 +131,12 @@ function childrenChanged(path: string, node: Znode, { tree, events }: Step): voi
   events.push({ type: EventType.childrenChanged, path, acl: node.acl })
 }
 
-function deleteIfPermitted(path: string, version: number, { identities }: Writer, step: Step): Written | number {
+function deleteIfPermitted(
+  path: string,
+  version: number,
+  { identities }: TreeWriter,
+  step: Step,
+): WrittenNode | number {
   const parent = step.tree.node(parentOf(path))
   if (!parent) return Code.noNode
   if (!permits(parent.acl, Permission.delete, identities)) return Code.noAuth

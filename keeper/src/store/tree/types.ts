@@ -29,12 +29,12 @@ export const EventType = { created: 1, deleted: 2, dataChanged: 3, childrenChang
 export const ZXIDS_PER_EPOCH = 2 ** 32
 
 /** An authenticated identity, such as `digest` with `user:hash`. The scheme `super` passes every ACL. */
-export interface Identity {
+export interface AuthIdentity {
   readonly scheme: string
   readonly id: string
 }
 
-export interface AclEntry extends Identity {
+export interface AclEntry extends AuthIdentity {
   readonly permissions: number
 }
 
@@ -49,7 +49,7 @@ export type Lifetime = (typeof lifetimes)[number]
  * `ancestor`: the bridge created it above a node of its own. The array positions are stored on disk: append only.
  */
 export const origins = ['client', 'import', 'edited', 'bridge', 'ancestor'] as const
-export type Origin = (typeof origins)[number]
+export type WriteOrigin = (typeof origins)[number]
 
 /** The owner that clients see on an ephemeral node of the bridge. */
 export const BRIDGE_OWNER = 1n
@@ -70,7 +70,7 @@ export interface Znode {
   /** −1 if the data is null. Clients distinguish null from empty data. */
   dataLength: number
   lifetime: Lifetime
-  origin: Origin
+  origin: WriteOrigin
   /** The session of an ephemeral node, or `BRIDGE_OWNER`, otherwise 0n. */
   owner: bigint
   /** 0 unless it is a TTL node. */
@@ -126,7 +126,7 @@ export type TreeAction =
   /** Pipelined requests of one connection. The operations of each succeed or fail together. */
   | ({
       readonly kind: 'write'
-      readonly identities: readonly Identity[]
+      readonly identities: readonly AuthIdentity[]
       readonly requests: readonly (readonly TreeOperation[])[]
     } & Attached)
   /** `reap` deletes the nodes that have expired. `clear` deletes the subtrees, up to `zkStepNodes` nodes at a time. */
@@ -163,7 +163,7 @@ export type TreeEdit =
   | Extract<TreeAction, { kind: 'import' }>
 
 /** A node as an operation left it. */
-export interface Written {
+export interface WrittenNode {
   readonly path: string
   readonly node: Znode
 }
@@ -172,10 +172,10 @@ export interface RequestOutcome {
   readonly zxid: number
   readonly code: number
   /** One item per operation. After a failure it lists the operations before the failed one, which were rolled back. */
-  readonly written: readonly Written[]
+  readonly written: readonly WrittenNode[]
 }
 
-export interface TreeResult {
+export interface TreeCommandResult {
   /** Set by `open` and `attach`. */
   readonly attached?: Attached
   /** Set by `write`, one for each request. */

@@ -7,7 +7,7 @@ import { seededRandom } from '../../base/testing/seeded-random.js'
 import { checkPeerMessage } from '../../raft/check-message.js'
 import { type DraftMessage, newMessage } from '../../raft/message.js'
 import type { MemberId, Message } from '../../raft/types.js'
-import { type Frame, FrameReader } from '../frames.js'
+import { FrameReader, type PeerFrame } from '../frames.js'
 import { type Hello, helloFrame, peerProtocol, readChallenge, readRefusal } from '../handshake.js'
 import { PeerBook } from '../peer-book.js'
 import { PeerListener } from '../peer-listener.js'
@@ -133,7 +133,7 @@ export async function startPeers(count: number, clock?: Clock): Promise<TestPeer
 /** A raw client of the peer port that can send arbitrary frames. */
 export class RawClient {
   static readonly #all = new Set<RawClient>()
-  readonly frames: Frame[] = []
+  readonly frames: PeerFrame[] = []
   closed = false
   readonly #socket: Socket
 
@@ -177,13 +177,13 @@ export class RawClient {
   }
 
   /** Waits for the next frame of a kind, discarding earlier frames. */
-  async next(kind: Frame['kind']): Promise<Frame> {
+  async next(kind: PeerFrame['kind']): Promise<PeerFrame> {
     while (!this.frames.some((frame) => frame.kind === kind)) {
       if (this.closed) throw new KeeperError('E_CONNECTION', `closed without a ${kind}`)
       await Promise.race([once(this.#socket, 'data'), once(this.#socket, 'close')])
     }
     const at = this.frames.findIndex((frame) => frame.kind === kind)
-    return this.frames.splice(0, at + 1)[at] as Frame
+    return this.frames.splice(0, at + 1)[at] as PeerFrame
   }
 
   /** Waits for a refusal and returns its code. */

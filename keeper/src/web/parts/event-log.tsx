@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { shownValue } from '../../base/safe-text.js'
-import type { Health, PathChange, TimelineEvent } from '../../features/console/types.js'
+import type { HealthClass, PathChange, TimelineEvent } from '../../features/console/types.js'
 import { useDetail } from '../api.js'
 import { excerpts } from '../repair/draft.js'
 import { person, sentence, t } from '../words.js'
@@ -25,7 +25,7 @@ const configKinds = ['held', 'released', 'process-rejected', 'process-failed']
 /** Only this many lines show their changed values, because each needs a request. */
 const linesWithPaths = 10
 
-const healthOf = ({ kind, bad }: TimelineEvent): Health =>
+const healthOf = ({ kind, bad }: TimelineEvent): HealthClass =>
   bad ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
 
 /** Shows the first few of `total` changed values, each with its old and new value. */

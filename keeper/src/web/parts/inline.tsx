@@ -1,7 +1,7 @@
 /** Inline links and marks for sentences and table cells. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { Health, Paged, ProcessRow } from '../../features/console/types.js'
+import type { HealthClass, Paged, ProcessRow } from '../../features/console/types.js'
 import { hrefOf, hrefWith, setQuery } from '../address.js'
 import type { ApiError } from '../api.js'
 import { type Phrase, stateWord, t } from '../words.js'
@@ -41,7 +41,7 @@ export function shortList(
 }
 
 /** The status icon. Each health value has its own shape as well as a colour. The icon for `fine` is blank. */
-export const mark = (health: Health): VNode => <span class={`k ${health}`} aria-hidden="true" />
+export const mark = (health: HealthClass): VNode => <span class={`k ${health}`} aria-hidden="true" />
 
 export const processState = ({ health, condition }: ProcessRow): VNode => (
   <>

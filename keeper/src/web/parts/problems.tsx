@@ -4,7 +4,7 @@
  */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { Change, Problem } from '../../features/console/types.js'
+import type { Change, ShownProblem } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import { shownProblem } from '../problem-texts.js'
 import { Action, EditButton } from '../repair/actions.js'
@@ -37,7 +37,7 @@ const suspectLink = (suspect: Change): ComponentChildren =>
  * has the same first suspect. `isIncomplete` means that some keepers' data is missing.
  */
 function suspectCell(
-  { suspects: [suspect, ...olderSuspects], sinceMs, config, kind }: Problem,
+  { suspects: [suspect, ...olderSuspects], sinceMs, config, kind }: ShownProblem,
   isRepeated: boolean,
   isIncomplete: boolean,
 ): VNode {
@@ -92,7 +92,7 @@ const changedSince = (change: Change, hung: readonly string[] = []): VNode => (
 )
 
 /** One row for each problem: what, since when, what changed before, what to do. */
-export function Problems({ problems }: { readonly problems: readonly Problem[] }): VNode | null {
+export function Problems({ problems }: { readonly problems: readonly ShownProblem[] }): VNode | null {
   if (problems.length === 0) return null
   // An `unread` problem means that a part of the cluster's state could not be read.
   const isIncomplete = problems.some(({ kind }) => kind === 'unread' || kind === 'no-leader')

@@ -8,8 +8,8 @@ import type {
   ActionRequest,
   ActionResult,
   Arrival,
-  Problem,
   ProcessRow,
+  ShownProblem,
 } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import {
@@ -135,7 +135,7 @@ function arrivalView(
         {replacedBy.reason}
       </p>
     )
-  const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
+  const isSuspectOf = ({ suspects }: ShownProblem): boolean => suspects[0]?.revision === revision
   // Processes that merely hang do not make the change a failure. If the change caused a hang, it is the first suspect
   // (likeliest cause) of a problem, and that does count.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact'
-import type { Diagnostic, Plan } from '../../features/console/types.js'
+import type { Plan, ShownDiagnostic } from '../../features/console/types.js'
 import { keeperCommand } from '../parts/commands.js'
 import { diffView, partTitle } from '../parts/diff.js'
 import { pathList } from '../parts/event-log.js'
 import { instanceOf, mark, mono } from '../parts/inline.js'
 import { type Phrase, sentence, stateWord, t } from '../words.js'
 
-export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
+export const diagnosticText = ({ pointer, message }: ShownDiagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
 
 type Touched = NonNullable<Plan['touches']>[number]

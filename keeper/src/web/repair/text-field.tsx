@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Diagnostic } from '../../features/console/types.js'
+import type { ShownDiagnostic } from '../../features/console/types.js'
 import { t } from '../words.js'
 import { diagnosticText } from './plan.js'
 
@@ -8,7 +8,7 @@ interface Props {
   readonly label: string
   readonly text: string
   /** The diagnostics that point to a line in this text. */
-  readonly diagnostics: readonly Diagnostic[]
+  readonly diagnostics: readonly ShownDiagnostic[]
   readonly onInput: (text: string) => void
 }
 
@@ -23,7 +23,7 @@ export function TextField({ label, text, diagnostics, onInput }: Props): VNode {
   }, [lines.length])
   useLayoutEffect(() => area.current?.focus({ preventScroll: true }), [])
   const onScroll = (): void => layer.current?.style.setProperty('top', `${-(area.current?.scrollTop ?? 0)}px`)
-  const goTo = ({ line, column }: Diagnostic): void => {
+  const goTo = ({ line, column }: ShownDiagnostic): void => {
     // The character offset of the diagnostic. Lines and columns count from 1, and each line ends with a newline.
     const at = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length + 1, Math.max(0, column - 1))
     area.current?.focus()

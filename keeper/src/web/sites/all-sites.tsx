@@ -4,13 +4,13 @@ import type { ComponentChildren, VNode } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type {
   AnsweredSite,
-  Overview,
   SiteRow,
   SiteStage,
+  SitesOverview,
   SourceState,
   Spread,
 } from '../../client/sites/overview-types.js'
-import type { Health } from '../../features/console/types.js'
+import type { HealthClass } from '../../features/console/types.js'
 import { siteHref } from '../address.js'
 import { needsLogin } from '../api.js'
 import { LanguageButton } from '../header.js'
@@ -74,7 +74,7 @@ function headline(rows: readonly Row[]): string {
   return unknown.length > 0 ? t('Nothing is known of {0}.', unknown.join(t(', '))) : t('Nothing is wrong at any site.')
 }
 
-function Sites({ names, sites, changes }: Overview): VNode {
+function Sites({ names, sites, changes }: SitesOverview): VNode {
   const rows = names.map((site): Row => sites.find((row) => row.site === site) ?? { site })
   const sources = sites.find(isAnswered)?.sources.map(({ source }) => source) ?? []
   const of = (cell: (row: AnsweredSite) => ComponentChildren) => (row: Row) => (isAnswered(row) ? cell(row) : '')
@@ -168,7 +168,7 @@ function sourceCell(source: SourceState | undefined): ComponentChildren {
   ]
 }
 
-const stages: Readonly<Record<SiteStage['stage'], readonly [Health | 'unit' | 'todo', Phrase]>> = {
+const stages: Readonly<Record<SiteStage['stage'], readonly [HealthClass | 'unit' | 'todo', Phrase]>> = {
   live: ['unit', 'has it'],
   'rolling-out': ['change', 'rolling out'],
   parked: ['change', 'waits for approval'],

@@ -1,7 +1,7 @@
 /** Requests that `keeper console` answers itself. */
 
 import { useEffect, useState } from 'preact/hooks'
-import type { Overview, Spread } from '../../client/sites/overview-types.js'
+import type { SitesOverview, Spread } from '../../client/sites/overview-types.js'
 import { searchOf } from '../address.js'
 import { asApiError, type Loaded, retryMs, send, usePolling } from '../api.js'
 import { choose, isLocal, settings } from '../settings.js'
@@ -33,17 +33,17 @@ function useAnswer<Data>(route: string | undefined): Loaded<Data> {
   return loaded
 }
 
-export const useSiteNames = (): readonly string[] => useAnswer<Pick<Overview, 'names'>>('names').data?.names ?? []
+export const useSiteNames = (): readonly string[] => useAnswer<Pick<SitesOverview, 'names'>>('names').data?.names ?? []
 
 /** Where a change set of this site stands at all sites. Without `target` it asks nothing. */
 export const useSpread = (target: string | undefined): Loaded<Spread> =>
   useAnswer(target === undefined ? undefined : `spread${searchOf({ target })}`)
 
 /** An error keeps the last data. */
-export function useOverview(): Loaded<Overview> {
-  const [loaded, setLoaded] = useState<Loaded<Overview>>({})
+export function useOverview(): Loaded<SitesOverview> {
+  const [loaded, setLoaded] = useState<Loaded<SitesOverview>>({})
   usePolling([settings.token, document.hidden], 0, async () => {
-    await get<Overview>('sites').then(
+    await get<SitesOverview>('sites').then(
       (data) => setLoaded({ data }),
       (thrown) => setLoaded((old) => ({ ...old, error: asApiError(thrown) })),
     )

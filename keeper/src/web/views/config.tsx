@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { ConfigProgress, Health, LedgerRow } from '../../features/console/types.js'
+import type { ConfigProgress, HealthClass, LedgerRow } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
@@ -17,7 +17,7 @@ import { keysTable } from './config-keys.js'
 
 type Props = ViewProps<'config'>
 
-const healths: Readonly<Record<string, Health>> = {
+const healths: Readonly<Record<string, HealthClass>> = {
   applied: 'fine',
   rejected: 'wrong',
   failed: 'wrong',
@@ -26,7 +26,7 @@ const healths: Readonly<Record<string, Health>> = {
 }
 
 /** Maps the status (`standing`) of a ledger row to the health that colours it. */
-export const healthOfLedgerStatus = (status: string): Health => healths[status] ?? 'change'
+export const healthOfLedgerStatus = (status: string): HealthClass => healths[status] ?? 'change'
 
 /** Describes a config's progress, as in "38 of 40 processes run r214; 2 refuse the new value and run r187". */
 export function progressWords({ groups, processes }: ConfigProgress): ComponentChildren {

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact'
-import type { ParkedSet, Rollout } from '../../features/console/types.js'
+import type { ParkedSet, ShownRollout } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
 import { configLink, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
@@ -9,7 +9,7 @@ import { Action } from '../repair/actions.js'
 import { duration, percent, person, quoted, sentence, stateWord, t } from '../words.js'
 import { progressWords } from './config.js'
 
-export const rolloutTitle = ({ have, processes, role, revision }: Rollout): string =>
+export const rolloutTitle = ({ have, processes, role, revision }: ShownRollout): string =>
   t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
 
 /** Describes what a rollout is waiting for. `braked` means that too many hosts or processes do not respond. */
@@ -23,7 +23,7 @@ export function rolloutState({
   steps,
   goodMs,
   watchMs,
-}: Rollout): string {
+}: ShownRollout): string {
   if (state === 'paused')
     return `${t('{0} paused it at step {1} of {2}.', person(stateBy), step, steps)} ${stateReason && quoted(stateReason)}`
   if (braked) return t('No step begins while so many hosts or processes are silent.')
@@ -32,7 +32,7 @@ export function rolloutState({
 }
 
 /** What the profiles of a process with the change and one without say. */
-function profilesLine({ profiles }: Rollout): VNode | undefined {
+function profilesLine({ profiles }: ShownRollout): VNode | undefined {
   if (!profiles) return undefined
   const { changed, unchanged, id, error, name, cost = 0, costWithout = 0 } = profiles
   if (error) return <p class="dim">{t('No profile: {0}', error)}</p>
@@ -59,7 +59,7 @@ function profilesLine({ profiles }: Rollout): VNode | undefined {
   )
 }
 
-function activeRollout(rollout: Rollout): VNode {
+function activeRollout(rollout: ShownRollout): VNode {
   // `errors` and `errorsOfOthers` are the error rates with and without the change. A negative rate is unknown.
   const { role, revision, have, processes, silent, errors, errorsOfOthers, reason, verdict } = rollout
   const isHalted = verdict?.state === 'inconclusive'

@@ -6,13 +6,13 @@ import { desiredConfig } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import { maskFreeText } from '../../../session/wire/free-text.js'
 import type { ConfigContext } from '../context.js'
-import type { Reader, ReaderReport } from '../ledger/http-readers.js'
+import type { HttpReader, ReaderReport } from '../ledger/http-readers.js'
 import { readAs, readNamespace } from './question.js'
 
 const states: readonly string[] = ['received', 'applied', 'rejected', 'failed']
 
 interface HttpAck {
-  readonly reader: Reader
+  readonly reader: HttpReader
   readonly report: Omit<ReaderReport, 'hash'>
 }
 

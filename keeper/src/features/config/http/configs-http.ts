@@ -20,7 +20,7 @@ import { askWhileOpen } from '../../../session/rights.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
-import type { Reader } from '../ledger/http-readers.js'
+import type { HttpReader } from '../ledger/http-readers.js'
 import { secretMark } from '../push/secret-values.js'
 import { dueTarget } from '../push/target.js'
 import { effective, type Viewer, valueBytes, viewerOf, watchEffective } from '../service/effective.js'
@@ -132,7 +132,7 @@ export class ConfigsHttp implements Route {
     return answer
   }
 
-  #answer(name: string, found: Found, process: Reader | undefined): Answer {
+  #answer(name: string, found: Found, process: HttpReader | undefined): Answer {
     const body = this.#bodies.of(name, found)
     const hasNames = found.namesSecrets && !found.opened && body.includes(secretMark)
     if (hasNames && process && process.secrets !== 'names') throw secretsUnasked(name)

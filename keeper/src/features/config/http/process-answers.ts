@@ -8,10 +8,10 @@ import type { Json } from '../../../compiler/text/json.js'
 import { invalid } from '../../../http/query.js'
 import { hasProcessMark } from '../../../model/records/deploy.js'
 import { ANONYMOUS, type Rights } from '../../../session/rights.js'
-import type { Reader } from '../ledger/http-readers.js'
+import type { HttpReader } from '../ledger/http-readers.js'
 
 /** Throws unless the client has proved an identity with which a session of that process would get the config. */
-export function requireSecretReader({ headers }: IncomingMessage, rights: Rights, reader: Reader): void {
+export function requireSecretReader({ headers }: IncomingMessage, rights: Rights, reader: HttpReader): void {
   // Loopback alone proves nothing, because a proxy connects from there too. A token counts only over TLS or loopback.
   if (rights.principal === ANONYMOUS) {
     const message =

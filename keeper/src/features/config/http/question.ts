@@ -3,7 +3,7 @@ import { checkParameters, decodePath, invalid, readWait } from '../../../http/qu
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { parseLabels } from '../../../model/selector.js'
 import { checkNamespace } from '../../../session/wire/names.js'
-import type { Reader } from '../ledger/http-readers.js'
+import type { HttpReader } from '../ledger/http-readers.js'
 
 /** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…&secrets=…`. */
 export interface ConfigQuery {
@@ -16,7 +16,7 @@ export interface ConfigQuery {
   /** The revision that the client has, if it sent one. */
   readonly after: number | undefined
   readonly waitMs: number
-  readonly secrets: Reader['secrets']
+  readonly secrets: HttpReader['secrets']
 }
 
 const parameters = ['as', 'after', 'wait', 'namespace', 'secrets']

@@ -1,6 +1,6 @@
 /** A member's part of a wait. It answers when its pushes are through, and gives no row for a process that is done. */
 
-import { Changes } from '../../../base/change-flag.js'
+import { ChangeFlag } from '../../../base/change-flag.js'
 import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, matches } from '../../../model/audience.js'
 import { roleOf } from '../../../model/process.js'
@@ -8,7 +8,7 @@ import { readRecord } from '../../../model/read.js'
 import type { MemberRow, Needed } from '../../../runtime/cluster-rows.js'
 import type { Session } from '../../../session/stream/session.js'
 import { isRefusal, type LedgerEntry, State } from '../../../session/types.js'
-import type { Group } from '../push/interest.js'
+import type { SubscriberGroup } from '../push/interest.js'
 import type { Subscription } from '../push/outbox.js'
 import type { PushParts } from '../push/parts.js'
 
@@ -48,7 +48,7 @@ const isOpen = (row: Subscription): boolean =>
 export async function untilThrough(parts: Parts, query: WaitQuery): Promise<void> {
   const { member, clock, ledger } = parts
   const over = new AbortController()
-  const changes = new Changes(over.signal)
+  const changes = new ChangeFlag(over.signal)
   const note = (): void => changes.note()
   const stops = [clock.setTimer(query.holdMs, () => over.abort()), member.onApplied(note), ledger.onEachChange(note)]
   try {
@@ -70,7 +70,7 @@ export function arrivalsOf(parts: Parts, query: WaitQuery, needed: Needed): (Led
   const { store } = parts.member
   const { namespace, revision } = query
   const isCaughtUp = store.revision('system') >= query.askedAt
-  const areLive = new Map<Group<Subscription>, boolean>()
+  const areLive = new Map<SubscriberGroup<Subscription>, boolean>()
   // An older value may be current because its step has not come, or because the member cannot make the new one.
   const isLive = ({ group, interest, labels }: Subscription): boolean =>
     getOrInsert(areLive, group, () => {

@@ -12,7 +12,7 @@ import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
 import { type Arrived, arrivalsOf, untilThrough, type WaitQuery } from './arrivals.js'
 import type { ChangePoll } from './changes.js'
 import { ChangePolls } from './changes.js'
-import { processKey, type Reader, type Readers } from './http-readers.js'
+import { type HttpReader, type HttpReaders, processKey } from './http-readers.js'
 import type { Ledger } from './ledger.js'
 
 export interface ClusterLedgerOptions {
@@ -20,7 +20,7 @@ export interface ClusterLedgerOptions {
   readonly member: Member
   readonly clock: Clock
   readonly ledger: Ledger
-  readonly readers: Readers
+  readonly readers: HttpReaders
   readonly limits: {
     readonly ledgerAskMs: number
     readonly ledgerPageBytes: number
@@ -38,7 +38,7 @@ export class ClusterLedger {
   readonly #options: ClusterLedgerOptions
   readonly #rows: ClusterRows<LedgerEntry>
   readonly #arrivals: ClusterRows<LedgerEntry | Arrived, WaitQuery>
-  readonly #readers: ClusterRows<MemberRow & Reader>
+  readonly #readers: ClusterRows<MemberRow & HttpReader>
   readonly #changes: ChangePolls
   readonly #changed: MemberCall<ChangePoll, number>
 
@@ -92,7 +92,7 @@ export class ClusterLedger {
   }
 
   /** The programs that read the default namespace by HTTP. */
-  async readers(): Promise<readonly Reader[]> {
+  async readers(): Promise<readonly HttpReader[]> {
     return (await this.#readers.gather({})).rows
   }
 

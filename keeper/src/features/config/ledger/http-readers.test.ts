@@ -5,7 +5,7 @@ import type { ConfigRecord } from '../../../model/records/config.js'
 import { encodeRecord } from '../../../model/records.js'
 import { ledgerStatusOf } from '../../../session/ledger-status.js'
 import type { StoreReader } from '../../../store/types.js'
-import { Readers } from './http-readers.js'
+import { HttpReaders } from './http-readers.js'
 
 const record: ConfigRecord = {
   v: 1,
@@ -25,7 +25,7 @@ function desk(readersMax = 3) {
   let nowMs = 0
   const kv = { value: encodeRecord('config', record), modRevision: 7 }
   const changed: string[] = []
-  const readers = new Readers({
+  const readers = new HttpReaders({
     store: { get: () => kv } as unknown as StoreReader,
     clock: { ...systemClock, monotonic: () => nowMs as ReturnType<typeof systemClock.monotonic> },
     member: 1,

@@ -9,10 +9,10 @@ import { Shares } from '../../../base/shares.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import { groupKey, Interest, type InterestSource, type Subscriber } from '../push/interest.js'
-import { type Target, targetOf } from '../push/target.js'
+import { type PushTarget, targetOf } from '../push/target.js'
 
 /** A process and the config that it reads. `labels` hold its cluster, role and instance, too. */
-export interface Reader {
+export interface HttpReader {
   readonly namespace: string
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
@@ -28,8 +28,8 @@ export interface ReaderReport {
   readonly reason: string
 }
 
-interface Row extends ReaderReport, Pick<Reader, 'labels'> {
-  secrets: Reader['secrets']
+interface Row extends ReaderReport, Pick<HttpReader, 'labels'> {
+  secrets: HttpReader['secrets']
   readonly atUnixMs: number
   lastSeenAt: MonotonicMs
   /** Releases the row's share of the reader limit. */
@@ -48,7 +48,7 @@ export interface ReadersOptions extends InterestSource {
   changed(name: string): void
 }
 
-export class Readers {
+export class HttpReaders {
   readonly #options: ReadersOptions
   /** By config, then by process. */
   readonly #rows = new Map<string, Map<string, Row>>()
@@ -78,7 +78,7 @@ export class Readers {
    * Records a read. `holding` is the revision that the process has, 0 for none. A new reader above the limit is
    * ignored.
    */
-  onRequest(reader: Reader, holding: number): void {
+  onRequest(reader: HttpReader, holding: number): void {
     const row = this.#find(reader)
     if (row) Object.assign(row, { lastSeenAt: this.#options.clock.monotonic(), secrets: reader.secrets })
     else if (this.#hasCapacity(reader))
@@ -86,7 +86,7 @@ export class Readers {
   }
 
   /** Records that a value was sent. An earlier report on the same revision stays. */
-  sent(reader: Reader, { revision, hash }: { readonly revision: number; readonly hash: string }): void {
+  sent(reader: HttpReader, { revision, hash }: { readonly revision: number; readonly hash: string }): void {
     const row = this.#find(reader)
     if (!row && !this.#hasCapacity(reader)) return
     if (row && row.revision === revision && row.hash === hash) this.onRequest(reader, revision)
@@ -94,7 +94,7 @@ export class Readers {
   }
 
   /** Records an ack. Throws E_TOO_MANY above the limit. */
-  onReport(reader: Reader, report: Omit<ReaderReport, 'hash'>): void {
+  onReport(reader: HttpReader, report: Omit<ReaderReport, 'hash'>): void {
     const row = this.#find(reader)
     if (!row && !this.#hasCapacity(reader))
       throw new KeeperError('E_TOO_MANY', `a member lists at most ${this.#options.limits.httpReadersMax} readers`)
@@ -130,7 +130,7 @@ export class Readers {
   }
 
   /** The recently active processes, once for each config that they read. */
-  active(namespace: string): Reader[] {
+  active(namespace: string): HttpReader[] {
     const { clock, limits } = this.#options
     const since = clock.monotonic() - limits.httpReaderSilentMs
     const prefix = configKey(namespace, '')
@@ -143,7 +143,7 @@ export class Readers {
       )
   }
 
-  #entry(reader: Reader, row: Row, silentMs: number): LedgerEntry[] {
+  #entry(reader: HttpReader, row: Row, silentMs: number): LedgerEntry[] {
     const target = this.#target(reader)
     if (target.kind !== 'value' && !target.refusal) return []
     const { cluster = '', role = '', instance = '' } = row.labels
@@ -171,7 +171,7 @@ export class Readers {
     ]
   }
 
-  #target(reader: Reader): Target {
+  #target(reader: HttpReader): PushTarget {
     const { namespace, name, labels, secrets } = reader
     const { record, modRevision = 0 } = desiredConfig(this.#options.store, namespace, name)(labels) ?? {}
     if (secrets === 'values' || (record?.secrets?.length && !secrets))
@@ -179,11 +179,11 @@ export class Readers {
     return targetOf(name, groupKey(record, labels), record, modRevision, () => 0)
   }
 
-  #find({ namespace, name, labels }: Reader): Row | undefined {
+  #find({ namespace, name, labels }: HttpReader): Row | undefined {
     return this.#rows.get(configKey(namespace, name))?.get(processKey(labels))
   }
 
-  #set(reader: Reader, report: ReaderReport): void {
+  #set(reader: HttpReader, report: ReaderReport): void {
     const { clock, changed } = this.#options
     const key = configKey(reader.namespace, reader.name)
     const rows = this.#rows.get(key) ?? new Map<string, Row>()
@@ -196,7 +196,7 @@ export class Readers {
   }
 
   /** True if one more reader fits. At the limit it first forgets the readers that have gone silent. */
-  #hasCapacity({ labels: { cluster = '' } }: Reader): boolean {
+  #hasCapacity({ labels: { cluster = '' } }: HttpReader): boolean {
     const { limits, clock } = this.#options
     if (this.#shares.hasRoom(cluster, limits.httpReadersMax)) return true
     for (const [config, rows] of this.#rows)

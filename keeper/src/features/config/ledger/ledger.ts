@@ -15,7 +15,7 @@ import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
 import type { Subscription } from '../push/outbox.js'
 import { targetOf } from '../push/target.js'
-import { processKey, type Readers } from './http-readers.js'
+import { type HttpReaders, processKey } from './http-readers.js'
 
 export interface LedgerOptions {
   readonly store: StoreReader
@@ -23,7 +23,7 @@ export interface LedgerOptions {
   readonly index: InterestIndex<Subscription>
   /** The sessions whose stream is not connected to this member. */
   readonly remote: () => Iterable<RemoteSession>
-  readonly readers: () => Readers
+  readonly readers: () => HttpReaders
   /** Least time between two calls of the listeners. */
   readonly coalesceMs: number
 }

@@ -5,7 +5,7 @@ import { limits } from '../../../base/limits.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { Decision } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { plainName } from '../../../model/sources.js'
 import type { DecisionRequest } from '../requests.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
@@ -39,7 +39,7 @@ export function approvedAhead(
   return isCovered && approval.filesDigest === filesDigestOf(source, configs) ? approval.verdict : undefined
 }
 
-export const withStops = (drafts: readonly Draft[], approved: Decision | undefined): readonly Draft[] =>
+export const withStops = (drafts: readonly ConfigDraft[], approved: Decision | undefined): readonly ConfigDraft[] =>
   drafts.map((draft) =>
     approved?.stops && roleOfFile(draft.record.name) !== undefined
       ? { ...draft, record: { ...draft.record, stopsRole: true } }

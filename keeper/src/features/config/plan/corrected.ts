@@ -7,7 +7,7 @@ import { isOpen } from '../../../model/verdict/stored.js'
 import { valuesOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
 import { withDependents } from './dependents.js'
-import type { Folder, JudgedEdit, Past } from './folder.js'
+import type { Folder, JudgedEdit, PastRevision } from './folder.js'
 
 /** `unaffected`: the interventions changed neither the config's files nor its values, but for example its audience. */
 type Correction = 'corrected' | 'uncorrected' | 'unaffected'
@@ -54,7 +54,7 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
 }
 
 /** True if the files keep every value that went back, and the processes have not recovered. They could not fail again. */
-function isBlindRetry(view: PublishView, folder: Folder, name: string, past: readonly Past[]): boolean {
+function isBlindRetry(view: PublishView, folder: Folder, name: string, past: readonly PastRevision[]): boolean {
   const [mistake, back] = [past[0]?.entry.config, past.at(-1)]
   const watched = back && view.watched(back.revision)
   if (!watched || !isOpen(watched.record)) return false
@@ -84,7 +84,7 @@ const hasReleasedCorrection = (view: PublishView, folder: Folder, revision: numb
   })
 
 /** The newest revision that the files had, and the interventions after it. */
-export function sinceFiles(past: readonly Past[]): Past[] {
+export function sinceFiles(past: readonly PastRevision[]): PastRevision[] {
   const newest = past.findLastIndex(({ wasInFiles }) => wasInFiles)
   return past.slice(Math.max(0, newest))
 }
@@ -93,12 +93,17 @@ export function sinceFiles(past: readonly Past[]): Past[] {
 export const undoneLinesOf = (folder: Folder, name: string): string[] =>
   editsOf(folder, name, sinceFiles(folder.pastOf(name)), 'judge').flatMap((edit) => folder.linesAgainst(name, edit))
 
-function editsOf(folder: Folder, name: string, past: readonly Past[], how: 'judge' | 'judgeValues'): JudgedEdit[] {
+function editsOf(
+  folder: Folder,
+  name: string,
+  past: readonly PastRevision[],
+  how: 'judge' | 'judgeValues',
+): JudgedEdit[] {
   const configs = past.map(({ entry }) => entry.config)
   return configs.slice(1).flatMap((after, at) => folder[how](name, configs[at], after, configs.at(-1)))
 }
 
-function correctionOf(folder: Folder, name: string, past: readonly Past[]): Correction {
+function correctionOf(folder: Folder, name: string, past: readonly PastRevision[]): Correction {
   const ofFiles = editsOf(folder, name, past, 'judge')
   // A config that went back only for a value that it refers to has no edit of its own files.
   const edits = ofFiles.length > 0 ? ofFiles : editsOf(folder, name, past, 'judgeValues')

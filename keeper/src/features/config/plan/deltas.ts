@@ -55,14 +55,14 @@ export class RecordSides implements Sides {
 }
 
 /** Compares two values, given by their hashes. If either is missing, there are no differences. */
-export interface Comparison {
+export interface ValueComparer {
   /** The first `limits.deltaPathsMax` paths, and the number of all. */
   readonly paths: (from: string, to: string) => { readonly paths: readonly PathDelta[]; readonly total: number }
   readonly types: (from: string, to: string) => readonly TypeChange[]
 }
 
-/** Creates a `Comparison` that caches parsed values. Use one per config: 10,000 configs do not fit in memory. */
-export function comparisonOf({ fresh, stored }: ValueSource): Comparison {
+/** Creates a `ValueComparer` that caches parsed values. Use one per config: 10,000 configs do not fit in memory. */
+export function comparisonOf({ fresh, stored }: ValueSource): ValueComparer {
   const parsed = new Map<string, Json | undefined>()
   const read = (hash: string): Json | undefined =>
     getOrInsert(parsed, hash, () => {

@@ -3,13 +3,18 @@
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { contentOf } from '../records/digest.js'
 import type { PublishOptions, PublishView } from '../types.js'
 import { carryRevisions } from './variants.js'
 
 /** Returns the draft of a compiled config, or none if it equals the live config. */
-export function draftOf(view: PublishView, config: CompiledConfig, digest: string, options: PublishOptions): Draft[] {
+export function draftOf(
+  view: PublishView,
+  config: CompiledConfig,
+  digest: string,
+  options: PublishOptions,
+): ConfigDraft[] {
   const before = view.config(config.name)
   if (contentOf(before?.record) === digest) return []
   const { name, audience, overlays, files, schemaHash, refs, secrets, startOnly } = config
@@ -32,7 +37,7 @@ export function draftOf(view: PublishView, config: CompiledConfig, digest: strin
 }
 
 /** Returns the draft that removes a config, or none if it is not live. */
-export function removalOf(view: PublishView, name: string, options: PublishOptions): Draft[] {
+export function removalOf(view: PublishView, name: string, options: PublishOptions): ConfigDraft[] {
   const before = view.config(name)
   if (!before || before.record.removed) return []
   return [{ record: removedRecord(view, before.record, options.changeSet), before }]

@@ -20,7 +20,7 @@ import { essencesOf } from '../records/respelling.js'
 import type { PublishView } from '../types.js'
 
 /** A revision of a config. */
-export interface Past {
+export interface PastRevision {
   readonly revision: number
   readonly entry: HistoryRecord
   /** True if the files of a source had this content: they published it, or took it up from an intervention. */
@@ -68,7 +68,7 @@ export class Folder {
   }
 
   /** The newest revisions of a config, oldest first. */
-  pastOf(name: string): Past[] {
+  pastOf(name: string): PastRevision[] {
     const revisions = this.#view.historyRevisions(name).slice(-limits.staleRevisionsMax)
     return revisions.flatMap((revision) => {
       const entry = this.#view.historyAt(name, revision)

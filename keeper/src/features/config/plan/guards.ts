@@ -8,7 +8,7 @@ import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import { listsRole } from '../../../model/records/deploy.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
-import type { Change, Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft, StagedChange } from '../../../model/rollout/staging.js'
 import type { Touch } from '../../../model/touches/kinds.js'
 import type { Touched, Touches } from '../../../model/touches.js'
 import type { AffectedLimit, PublishView } from '../types.js'
@@ -20,7 +20,7 @@ const emptyHashes = new Set(['{}', '[]', '""', 'null'].map((text) => createHash(
 
 /** The reasons to park a change set; empty if there are none. `limit` exempts `staged`, the roles with a rollout. */
 export function guardsOf(
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   touches: Touches,
   limit: AffectedLimit,
   staged: ReadonlySet<string> = new Set(),
@@ -29,7 +29,7 @@ export function guardsOf(
 }
 
 /** Returns a guard if live processes would lose a config, because it is removed or its audience shrinks. */
-function removals(drafts: readonly Draft[], { byConfig }: Touches): Guard[] {
+function removals(drafts: readonly ConfigDraft[], { byConfig }: Touches): Guard[] {
   const lost = drafts
     // No process holds a role file. Staging guards the removal of its `deploy`.
     .filter(({ record }) => roleOfFile(record.name) === undefined)
@@ -55,13 +55,13 @@ const afterRemoval: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns a guard if a source removes the access file or the ZooKeeper bridge's file, which may be an oversight. */
-export const clusterFileGuards = (drafts: readonly Draft[]): Guard[] =>
+export const clusterFileGuards = (drafts: readonly ConfigDraft[]): Guard[] =>
   drafts
     .filter(({ record }) => record.removed && afterRemoval.has(record.name))
     .map(({ record: { name } }) => ({ kind: 'removes', message: `removes ${name}: ${afterRemoval.get(name)}` }))
 
 /** Returns a guard for each config that still lists a role whose last instance the change takes away. */
-export function listGuards(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): Guard[] {
+export function listGuards(view: PublishView, { drafts, blobs }: Pick<StagedChange, 'drafts' | 'blobs'>): Guard[] {
   const blob = (hash: string): Uint8Array | undefined => blobs.get(hash) ?? view.blob(hash)
   const ending = drafts.flatMap(({ record, before }) => {
     const role = roleOfFile(record.name)
@@ -84,12 +84,12 @@ export function listGuards(view: PublishView, { drafts, blobs }: Pick<Change, 'd
 const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
   JSON.stringify(a.audience) === JSON.stringify(b.audience)
 
-function emptied(drafts: readonly Draft[]): Guard[] {
+function emptied(drafts: readonly ConfigDraft[]): Guard[] {
   const names = drafts.filter(({ record, before }) => isEmpty(record) && !isEmpty(before?.record)).map(nameOf)
   return names.length > 0 ? [{ kind: 'empties', message: `leaves nothing in ${briefList(names)}` }] : []
 }
 
-const nameOf = ({ record }: Draft): string => record.name
+const nameOf = ({ record }: ConfigDraft): string => record.name
 
 /** True if the record is missing or has a variant without content. False for a removed config. */
 const isEmpty = (record: ConfigRecord | undefined): boolean =>

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { compileTree } from '../../../compiler/config/compiler.js'
 import { readPaths } from '../../../model/read.js'
 import { allRights } from '../../../session/rights.js'
-import { type Files, makeShop, type Shop } from '../testing/shop.js'
+import { makeShop, type Shop, type ShopFiles } from '../testing/shop.js'
 
 const by = { author: 'on-call', reason: 'an incident' }
 const room = (limit: number, size = 1) => ({ 'push/room.yaml': `limit: ${limit}\nsize: ${size}\n` })
 const held = ({ member }: Shop) => readPaths(member.store, 'default', 'hold')
 
-async function undone(...trees: Files[]): Promise<Shop> {
+async function undone(...trees: ShopFiles[]): Promise<Shop> {
   const shop = makeShop()
   for (const files of trees) await shop.publish(files)
   await shop.publisher.undo({ changeSet: '', ...by })

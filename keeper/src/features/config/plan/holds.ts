@@ -10,7 +10,7 @@ import type { FilesState, HeldName, PublishOptions, PublishView } from '../types
 import { correctedOf, sinceFiles, undoneLinesOf } from './corrected.js'
 import { withDependents } from './dependents.js'
 import { type Folder, hashAt } from './folder.js'
-import type { Loss, LostUpdates } from './lost-updates.js'
+import type { LostEdits, LostUpdates } from './lost-updates.js'
 
 export interface Holds {
   /** The holds that end because of the files, without being named in `release`. */
@@ -18,7 +18,7 @@ export interface Holds {
   /** Maps each config that stays as it is to the held config that is the reason. */
   readonly holdOf: ReadonlyMap<string, string>
   /** The undone publishes that the checkout has not seen. Their holds stay, although its files lack the mistake. */
-  readonly doubts: readonly Loss[]
+  readonly doubts: readonly LostEdits[]
   readonly forPeople: Pick<FilesState, 'advice' | 'toCommit'>
 }
 
@@ -47,7 +47,7 @@ export function holdsOf(
   const corrected = correctedOf(view, folder, endable)
   const isAgreeing = new Set(agreeing)
   // A checkout from before a pushed mistake corrects nothing, whatever else it changes.
-  const isFromBefore = ({ tree, edits }: Loss): boolean =>
+  const isFromBefore = ({ tree, edits }: LostEdits): boolean =>
     !tree.git?.isUnpushed && edits.every(({ fate }) => fate === 'taken-back')
   const ending = [...new Set([...agreeing, ...corrected])]
   const doubts = ending

@@ -6,9 +6,9 @@ import { readRecord, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
 import { BlobCollector } from '../cleanup/blob-collector.js'
-import { compiled, type Files, makeShop, put, type Shop } from '../testing/shop.js'
+import { compiled, makeShop, put, type Shop, type ShopFiles } from '../testing/shop.js'
 
-const room = (max: number): Files => ({ 'push/room.yaml': `max: ${max}\n` })
+const room = (max: number): ShopFiles => ({ 'push/room.yaml': `max: ${max}\n` })
 const common = { 'push/common.yaml': 'addr: a\n' }
 const ann = { author: 'ann', reason: 'at night' }
 const lead = { author: 'lead', reason: 'agreed' }
@@ -21,7 +21,7 @@ const parkedIn = (shop: Shop) => readRecords(shop.member.store, 'default', 'pend
 const held = (shop: Shop) => readRecords(shop.member.store, 'default', 'hold').map(({ path }) => path)
 const told = (shop: Shop) =>
   readRecords(shop.member.store, 'default', 'event').flatMap(({ record }) => record.entries.map(({ text }) => text))
-const edit = (shop: Shop, name: string, files: Files, more = {}) =>
+const edit = (shop: Shop, name: string, files: ShopFiles, more = {}) =>
   shop.publisher.edit({
     name,
     ...ann,

@@ -6,7 +6,7 @@
 import type { ConfigRecord, Decision, ParkedIntervention, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
@@ -28,7 +28,7 @@ import { writeChangeWatch, writeWentBack } from './watch.js'
  */
 export function planIntervention(
   view: PublishView,
-  wanted: readonly Draft[],
+  wanted: readonly ConfigDraft[],
   intervention: ParkedIntervention,
   options: PublishOptions,
   blobs: ReadonlyMap<string, Uint8Array> = new Map<string, Uint8Array>(),
@@ -73,7 +73,7 @@ export function planIntervention(
 function writeIntervention(
   writes: Writes,
   view: PublishView,
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   { holds, compiledAt, ...undo }: ParkedIntervention,
   options: PublishOptions,
   rollout: string | undefined,
@@ -105,11 +105,11 @@ export const titleOf = ({ id, source, action, intervention }: PendingRecord): st
   intervention ? `${action} ${id}` : `${id} of ${source}`
 
 /** The records of drafts without their change set id, so that equal drafts have equal content. */
-export const parkedContent = (drafts: readonly Draft[]): ConfigRecord[] =>
+export const parkedContent = (drafts: readonly ConfigDraft[]): ConfigRecord[] =>
   drafts.map(({ record }) => ({ ...record, changeSet: '' }))
 
 /** Rebuilds the parked drafts on top of the live configs. */
-export const draftsOf = (view: PublishView, content: readonly ConfigRecord[], changeSet: string): Draft[] =>
+export const draftsOf = (view: PublishView, content: readonly ConfigRecord[], changeSet: string): ConfigDraft[] =>
   content.map((parked) => {
     const before = view.config(parked.name)
     if (parked.removed) return { record: { ...parked, changeSet }, before }
@@ -128,7 +128,7 @@ export function publishedSince(view: PublishView, { compiledAt, holds: [edited =
  * Removes the configs that `drafts` take back from their source's record of published configs. Otherwise a later
  * publish of a fixed program would omit the config that was reverted with the bad one.
  */
-function writeUnpublished(writes: Writes, view: PublishView, name: string, drafts: readonly Draft[]): void {
+function writeUnpublished(writes: Writes, view: PublishView, name: string, drafts: readonly ConfigDraft[]): void {
   const source = view.source(name)
   if (!source) return
   const published = new Map(Object.entries(source.record.published))

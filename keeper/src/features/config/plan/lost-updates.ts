@@ -13,12 +13,12 @@ import type { Checkout, ConfigRecord, PublishedTree } from '../../../model/recor
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isFromFiles } from '../../../model/sources.js'
 import type { PublishView } from '../types.js'
-import type { Folder, JudgedEdit, Past } from './folder.js'
+import type { Folder, JudgedEdit, PastRevision } from './folder.js'
 
 /** The edits of one config that a publish made, and that the folder lacks. */
-export interface Loss {
+export interface LostEdits {
   readonly name: string
-  readonly past: Past
+  readonly past: PastRevision
   readonly tree: PublishedTree
   readonly edits: readonly JudgedEdit[]
 }
@@ -44,7 +44,7 @@ export class LostUpdates {
   }
 
   /** E_STALE_SOURCE if publishing these configs would lose a change. The client is first asked, also about `doubts`. */
-  refusalsOf(names: readonly string[], doubts: readonly Loss[]): KeeperError[] {
+  refusalsOf(names: readonly string[], doubts: readonly LostEdits[]): KeeperError[] {
     const harmed = names.filter((name) => this.#lacksFilesOf(name, this.#view.config(name)?.record))
     if (harmed.length > 0) return [incompleteError(harmed, [...this.#lacking])]
     const lost = this.#lostIn(names)
@@ -58,7 +58,7 @@ export class LostUpdates {
   }
 
   /** The live changes of these configs that the folder lacks and has not seen. */
-  #lostIn(names: readonly string[]): Loss[] {
+  #lostIn(names: readonly string[]): LostEdits[] {
     const { trees } = this.#folder
     // A publish passed this check itself. So its commit also vouches for the publishes before it.
     const vouching = trees.findIndex((tree) => this.#isAncestor(tree))
@@ -67,7 +67,7 @@ export class LostUpdates {
     return names.flatMap((name) => {
       const line = this.#lineOf(name)
       const live = this.#view.config(name)?.record
-      const isUnseen = ({ tree }: Past): boolean => tree !== undefined && unseen.has(tree)
+      const isUnseen = ({ tree }: PastRevision): boolean => tree !== undefined && unseen.has(tree)
       const losses = line.flatMap((past, at) => (isUnseen(past) ? this.#lossAt(name, line, at, live) : []))
       return losses.length > 0 ? this.#lasting(name, losses, line[line.findIndex(isUnseen) - 1]) : []
     })
@@ -77,7 +77,7 @@ export class LostUpdates {
    * The loss of the newest publish of a config, even if an undo has taken it back. A folder from before that publish
    * says what is live, but must not end the hold: the repository still has the mistake.
    */
-  ofNewest(name: string): Loss[] {
+  ofNewest(name: string): LostEdits[] {
     const line = this.#lineOf(name)
     const newest = line.at(-1)
     if (!newest?.tree || (this.#hasSeen(newest.tree) && !this.#lacksFilesOf(name, newest.entry.config))) return []
@@ -88,7 +88,7 @@ export class LostUpdates {
    * Leaves out the edits that only end an unseen experiment: a value was published and reverted, and the folder has a
    * third one. A squash leaves no trace of either. `base` is the revision before the unseen ones.
    */
-  #lasting(name: string, losses: readonly Loss[], base: Past | undefined): Loss[] {
+  #lasting(name: string, losses: readonly LostEdits[], base: PastRevision | undefined): LostEdits[] {
     const live = this.#view.config(name)?.record
     const net = this.#folder.judge(name, base?.entry.config, live, live)
     const lost = new Set(net.flatMap(({ path, fate }) => (fate === 'kept' ? [] : path)))
@@ -101,11 +101,11 @@ export class LostUpdates {
   }
 
   /** The revisions of a config that the source's files had, oldest first. */
-  #lineOf(name: string): Past[] {
+  #lineOf(name: string): PastRevision[] {
     return this.#folder.pastOf(name).filter(({ wasInFiles }) => wasInFiles)
   }
 
-  #lossAt(name: string, line: readonly Past[], at: number, newest: ConfigRecord | undefined): Loss[] {
+  #lossAt(name: string, line: readonly PastRevision[], at: number, newest: ConfigRecord | undefined): LostEdits[] {
     const past = line[at]
     const before = line[at - 1]?.entry.config
     // Without the revision before, only a new config has a known edit.
@@ -128,9 +128,9 @@ export class LostUpdates {
 
 /** E_STALE_SOURCE for a client that has not been asked yet. It is to look for `losses` in its history. */
 export class UnseenQuestion extends KeeperError {
-  readonly losses: readonly Loss[]
+  readonly losses: readonly LostEdits[]
 
-  constructor(losses: readonly Loss[]) {
+  constructor(losses: readonly LostEdits[]) {
     const { message, details } = lostUpdateError(losses)
     super('E_STALE_SOURCE', message, details)
     this.losses = losses
@@ -140,7 +140,7 @@ export class UnseenQuestion extends KeeperError {
 const PUBLISHES_NAMED = 3
 const REASON_CHARS = 80
 
-function lostUpdateError(losses: readonly Loss[]): KeeperError {
+function lostUpdateError(losses: readonly LostEdits[]): KeeperError {
   const newestFirst = losses.toSorted((a, b) => b.past.revision - a.past.revision)
   const publishes = [...groupBy(newestFirst, ({ tree }) => idOf(tree)).values()]
   const more = publishes.length - PUBLISHES_NAMED
@@ -153,7 +153,7 @@ function lostUpdateError(losses: readonly Loss[]): KeeperError {
 }
 
 /** `r12 of push/room.yaml by ops ("more rooms", commit 3f2a9c1b7d40)`, for the losses of one publish. */
-function describe(losses: readonly Loss[]): string {
+function describe(losses: readonly LostEdits[]): string {
   const [first] = losses
   if (!first) return ''
   const { revision, entry } = first.past

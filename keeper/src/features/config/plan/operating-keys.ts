@@ -18,7 +18,7 @@ import { inForce } from './site-overlays.js'
 type Edit = readonly [path: readonly string[], value: Json | undefined]
 
 /** Three revisions of a role file: before the rollout, as the rollout published it, and live. */
-export interface Revisions {
+export interface RoleRevisions {
   readonly old: ConfigRecord
   readonly rolledOut: ConfigRecord
   readonly live: ConfigRecord
@@ -30,7 +30,7 @@ export interface Revisions {
  */
 export function withOperatingKeys(
   view: Pick<PublishView, 'blob'>,
-  { old, rolledOut, live }: Revisions,
+  { old, rolledOut, live }: RoleRevisions,
   blobs: Map<string, Uint8Array>,
 ): ConfigRecord {
   const bytesOf = (hash = ''): Uint8Array => view.blob(hash) ?? encodeText('{}')

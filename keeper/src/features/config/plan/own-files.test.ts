@@ -6,20 +6,20 @@ import { readRecord } from '../../../model/read.js'
 import { plainName, qualifiedName, qualifierOf } from '../../../model/sources.js'
 import type { ConfigContext } from '../context.js'
 import { explain } from '../service/explain.js'
-import { compiled, type Files, makeShop, type Shop } from '../testing/shop.js'
+import { compiled, makeShop, type Shop, type ShopFiles } from '../testing/shop.js'
 import type { PublishResult } from '../types.js'
 
 const ann = { author: 'ann', reason: 'at night' }
 const compile = async (files: SourceTree) => compileTree(files)
 const ref = (target: string): string => `\${ref:${target}}`
-const team = (cluster: string, addr: string): Files => ({
+const team = (cluster: string, addr: string): ShopFiles => ({
   '_shared/redis.yaml': `addr: ${addr}`,
   [`${cluster}/api.yaml`]: `redis: ${ref('_shared/redis#/addr')}`,
 })
 const recordOf = (shop: Shop, name: string) => readRecord(shop.member.store, 'default', 'config', name)
 const namesOf = ({ deltas }: PublishResult): string[] => deltas.map(({ name, kind }) => `${name} ${kind}`).sort()
 const rulesOf = (diagnostics: readonly Diagnostic[]): string[] => diagnostics.map(({ rule }) => rule)
-const edit = (shop: Shop, name: string, files: Files): Promise<PublishResult> =>
+const edit = (shop: Shop, name: string, files: ShopFiles): Promise<PublishResult> =>
   shop.publisher.edit({ name, ...ann, baseRevision: recordOf(shop, name)?.modRevision ?? 0, ...tree(files), compile })
 
 /** push has the plain names. */
@@ -55,7 +55,7 @@ describe('two sources with own files of one name', () => {
     ['overlayOrder', 'overlayOrder: [track, zone]'],
   ])('the setting %s reaches its own source only, and an edit gives what an apply gives', async (_, settings) => {
     const shop = makeShop()
-    const files = (cluster: string, text: string): Files => ({
+    const files = (cluster: string, text: string): ShopFiles => ({
       ...team(cluster, 'a'),
       '_keeper/settings.yaml': text,
       [`${cluster}/log.properties`]: 'a.b=1\nn=0',
@@ -131,7 +131,7 @@ describe('two sources with own files of one name', () => {
 })
 
 describe('a config that an earlier release compiled with the files of another source', () => {
-  async function stored(foreign: Files, own: Files): Promise<Shop> {
+  async function stored(foreign: ShopFiles, own: ShopFiles): Promise<Shop> {
     const shop = makeShop()
     await shop.publish(foreign, { source: 'other' })
     const all = compiled({ ...foreign, ...own })

@@ -7,7 +7,7 @@ import { recordKey, recordRange, type TimelineEntry } from '../../../model/recor
 import { decodeRole, roleOfFile } from '../../../model/role.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
-import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
+import type { ConfigDraft, StagedChange, Staging } from '../../../model/rollout/staging.js'
 import { planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
 import { plainName } from '../../../model/sources.js'
@@ -62,7 +62,7 @@ function planFiles(
   if (options.skipsSteps && view.hasOlderKeepers)
     return refused(new KeeperError('E_UNSUPPORTED', '--now needs all keepers upgraded: see `keeper member list`'))
   const proposal = propose(view, output, source?.record, options)
-  const countsErrors = ({ record }: Draft): boolean =>
+  const countsErrors = ({ record }: ConfigDraft): boolean =>
     roleOfFile(record.name) !== undefined && !!decodeRole(record, (hash) => output.blobs.get(hash)).errors
   // An older leader would ignore the key, and call a failing release done.
   if (view.hasOlderKeepers && proposal.drafts.some(countsErrors))
@@ -93,7 +93,7 @@ function planFiles(
 
 function planProposal(
   view: PublishView,
-  proposal: Proposal & Pick<Change, 'blobs'>,
+  proposal: Proposal & Pick<StagedChange, 'blobs'>,
   source: Stored<SourceRecord> | undefined,
   options: PublishOptions,
   ways: readonly WayBack[] = [],
@@ -135,7 +135,7 @@ function planProposal(
 
 function guardsFor(
   view: PublishView,
-  { drafts, blobs, touches, guards = [] }: Change & Proposal,
+  { drafts, blobs, touches, guards = [] }: StagedChange & Proposal,
   staging: Staging,
   options: PublishOptions,
 ): Guard[] {
@@ -157,7 +157,7 @@ function guardsFor(
 function expectTargets(
   writes: Writes,
   view: PublishView,
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   published: Proposal['published'],
 ): void {
   // A bulk change set gets no condition for each config.
@@ -276,7 +276,7 @@ function writeSuperseded(
 /** Adds the conditions and deltas, and checks the limit of operations. */
 function checked(
   view: PublishView,
-  { drafts, held, heldDrafts, files, touches, blobs }: Proposal & Change,
+  { drafts, held, heldDrafts, files, touches, blobs }: Proposal & StagedChange,
   staging: Staging,
   writes: Writes,
   guards: readonly Guard[],

@@ -11,7 +11,7 @@ import type { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompileOutput } from '../../../compiler/types.js'
 import type { Guard, PublishedTree, SourceRecord } from '../../../model/records/config.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { isFromFiles, lastPublisherOf } from '../../../model/sources.js'
 import { digestOf } from '../records/digest.js'
 import { type OtherOwner, otherOwnersOf, sourceFinder, staleProblems, treeDigest } from '../records/owners.js'
@@ -28,10 +28,10 @@ type Digests = SourceRecord['published']
 
 export interface Proposal extends Pick<PublishedTree, 'tree' | 'adopted'> {
   /** Configs to write. */
-  readonly drafts: readonly Draft[]
+  readonly drafts: readonly ConfigDraft[]
   /** Configs with changed files that stay unchanged because of a hold. */
   readonly held: readonly HeldName[]
-  readonly heldDrafts: readonly Draft[]
+  readonly heldDrafts: readonly ConfigDraft[]
   readonly files: FilesState
   /** For the source's record. */
   readonly published: Digests
@@ -79,7 +79,7 @@ export function propose(
     return config ? draftOf(view, config, digestOf(config), options) : removalOf(view, name, options)
   })
   // A takeover removes the former owner's own files, unless they are held.
-  const isHeld = ({ record: { name } }: Draft): boolean =>
+  const isHeld = ({ record: { name } }: ConfigDraft): boolean =>
     stays(name) || (!known.has(name) && !freed.has(name) && view.hold(name) !== undefined)
   const drafts = wanted.filter((draft) => !isHeld(draft))
   const heldDrafts = wanted.filter(isHeld)

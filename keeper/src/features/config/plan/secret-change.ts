@@ -20,7 +20,7 @@ import { secretPlaceholder } from '../../../model/records/secret.js'
 import { recordRange } from '../../../model/records.js'
 import { envPointersOf } from '../../../model/role.js'
 import type { Rollout } from '../../../model/rollout/record.js'
-import { type Change, type Draft, planStaging } from '../../../model/rollout/staging.js'
+import { type ConfigDraft, planStaging, type StagedChange } from '../../../model/rollout/staging.js'
 import { writeBeginning, writeEnd } from '../../../model/rollout/writes.js'
 import { runningRolloutOf, type SealedValue, writeSecret } from '../../../model/secret-writes.js'
 import { roleSpecsOf, type Subject } from '../../../model/touches/subjects.js'
@@ -140,7 +140,7 @@ export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: strin
  * The change as processes see it. Stored values have only the secret's name, so these drafts have values with a mark
  * behind it. They are never written.
  */
-function changeOf(view: PublishView, name: string): Change {
+function changeOf(view: PublishView, name: string): StagedChange {
   const blobs = new Map<string, Uint8Array>()
   const changedHash = (hash: string): string => {
     const text = decodeText(view.blob(hash) ?? new Uint8Array())
@@ -148,7 +148,7 @@ function changeOf(view: PublishView, name: string): Change {
     blobs.set(sha256(bytes), bytes)
     return sha256(bytes)
   }
-  const drafts = deliveredUsersOf(view, name).map((before): Draft => {
+  const drafts = deliveredUsersOf(view, name).map((before): ConfigDraft => {
     const rotatedAt = envPointersOf(before.record, name)
     if (rotatedAt.length > 0) return { record: before.record, before, rotatedAt }
     const variants = before.record.variants.map((variant) => ({ ...variant, hash: changedHash(variant.hash) }))
@@ -170,14 +170,19 @@ function reachedBy(rollout: Rollout, touches: Touches): Touches {
 }
 
 /** The draft that writes a live config again. */
-function rewritten(view: PublishView, name: string, { changeSet }: PublishOptions): Draft[] {
+function rewritten(view: PublishView, name: string, { changeSet }: PublishOptions): ConfigDraft[] {
   const before = view.config(name)
   return before
     ? [{ record: { ...before.record, variants: carryRevisions(before.record, before), changeSet }, before }]
     : []
 }
 
-function planOf(writes: Writes, view: PublishView, { drafts, touches }: Change, secret: ChangedSecret): ChangeSetPlan {
+function planOf(
+  writes: Writes,
+  view: PublishView,
+  { drafts, touches }: StagedChange,
+  secret: ChangedSecret,
+): ChangeSetPlan {
   // A config that is written meanwhile may name the secret.
   writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   const { puts, deletes, compares } = writes

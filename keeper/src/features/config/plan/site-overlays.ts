@@ -2,7 +2,7 @@ import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { hashAt } from './folder.js'
 
 type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
@@ -12,11 +12,11 @@ export const inForce = (config: WithOverlays): string[] =>
   config?.overlays.flatMap(({ file, when, of }) => (!of && Object.keys(when).length === 0 ? file : [])) ?? []
 
 /** True if no overlay of a role has been overlooked, once the folder is published without `staying`. */
-export const readsAllOverlays = (staying: readonly Draft[]): boolean =>
+export const readsAllOverlays = (staying: readonly ConfigDraft[]): boolean =>
   staying.every(({ record }) => roleOfFile(record.name) === undefined || inForce(record).length === 0)
 
 /** Parks a role that changes because an overlay begins or ceases to count, although nobody has touched that file. */
-export function overlayGuards(drafts: readonly Draft[], source: SourceRecord | undefined): Guard[] {
+export function overlayGuards(drafts: readonly ConfigDraft[], source: SourceRecord | undefined): Guard[] {
   return drafts.flatMap(({ record, before }): Guard[] => {
     const live = before?.record
     const role = roleOfFile(record.name)

@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../../compiler/types.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
-import type { Change } from '../../../model/rollout/staging.js'
+import type { StagedChange } from '../../../model/rollout/staging.js'
 import type { PublishView } from '../types.js'
 
 /** The live configs of one namespace. */
@@ -39,7 +39,7 @@ export const slotWarnings = (view: View, records: readonly ConfigRecord[], blob:
   })
 
 /** Parks files that lack a role's `slots` or a job's `at`, because a lost overlay or a misplaced file looks the same. */
-export function runOnceGuards(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): Guard[] {
+export function runOnceGuards(view: PublishView, { drafts, blobs }: Pick<StagedChange, 'drafts' | 'blobs'>): Guard[] {
   const blob: PublishView['blob'] = (hash) => blobs.get(hash) ?? view.blob(hash)
   return drafts.flatMap(({ record, before }): Guard[] => {
     const effect = effectOf(view, record, blob)

@@ -1,10 +1,10 @@
 import { KeeperError } from '../../../base/errors.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { digestOf } from '../records/digest.js'
 import type { PlannedName, PublishView } from '../types.js'
 
 /** The draft as `keeper plan` shows it. */
-export const plannedOf = ({ record, before }: Draft): PlannedName => ({
+export const plannedOf = ({ record, before }: ConfigDraft): PlannedName => ({
   name: record.name,
   fromRevision: before?.modRevision ?? 0,
   digest: record.removed ? '' : digestOf(record),
@@ -14,7 +14,7 @@ export const plannedOf = ({ record, before }: Draft): PlannedName => ({
 export function staleness(
   view: PublishView,
   planned: readonly PlannedName[],
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
 ): KeeperError | undefined {
   const before = new Map(planned.map((one) => [one.name, one]))
   const now = new Map(drafts.map((draft) => [draft.record.name, plannedOf(draft)]))

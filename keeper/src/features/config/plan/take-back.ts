@@ -3,7 +3,7 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
-import { type Draft, stoppingRoles } from '../../../model/rollout/staging.js'
+import { type ConfigDraft, stoppingRoles } from '../../../model/rollout/staging.js'
 import { sourceParts } from '../../../model/sources.js'
 import { contentOf } from '../records/digest.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
@@ -41,7 +41,7 @@ export function planTakeBack(view: PublishView, ids: readonly string[], options:
   if (!newest) throw new KeeperError('E_MOVED', 'a later change of the same config stays', { names: [] })
   const drafts = [...after]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, { record, set }]): readonly Draft[] =>
+    .flatMap(([name, { record, set }]): readonly ConfigDraft[] =>
       stoppingRoles(
         view,
         draftOf(view, { name, old: record, revision: set.modRevision }, options.changeSet),

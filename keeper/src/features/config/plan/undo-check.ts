@@ -4,7 +4,7 @@ import { getOrInsert } from '../../../base/maps.js'
 import { everything, readRecords } from '../../../model/read.js'
 import { recordRange } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
-import { type Draft, rolloutConflicts } from '../../../model/rollout/staging.js'
+import { type ConfigDraft, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { prefixOf } from '../../../model/sources.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { UndoState } from '../../problems/types.js'
@@ -50,7 +50,12 @@ function hasDrafts(store: StoreReader, namespace: string, view: PublishView, tar
 }
 
 /** True if the undo only removes configs, and their clusters have none from before them to go back to. */
-function isFirstPublish(store: StoreReader, namespace: string, revision: number, drafts: readonly Draft[]): boolean {
+function isFirstPublish(
+  store: StoreReader,
+  namespace: string,
+  revision: number,
+  drafts: readonly ConfigDraft[],
+): boolean {
   if (!drafts.every(({ record }) => record.removed)) return false
   const prefixes = new Set(drafts.map(({ record }) => prefixOf(record.name)))
   return !readRecords(store, namespace, 'config').some(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { readRollouts } from '../../../model/rollout/record.js'
-import { type Files, makeShop, type Shop } from '../testing/shop.js'
+import { makeShop, type Shop, type ShopFiles } from '../testing/shop.js'
 
 const by = { author: 'on-call', reason: '' }
 
-const role = (name: string, version: number, count = 1): Files => ({
+const role = (name: string, version: number, count = 1): ShopFiles => ({
   [`_keeper/roles/shop/${name}.yaml`]: `deploy: { command: [${name}, v${version}], count: ${count} }`,
   [`shop/${name}.yaml`]: `n: ${version}`,
   [`shop/${name}/more.yaml`]: `n: ${version}`,
@@ -17,7 +17,7 @@ async function undo({ publisher }: Shop, changeSet: string, only?: string) {
 }
 const undoName = (shop: Shop, name: string) => undo(shop, name, name)
 
-async function published(...trees: Files[]) {
+async function published(...trees: ShopFiles[]) {
   const shop = makeShop()
   const ids = []
   for (const files of trees) ids.push((await shop.publish(files)).changeSet)

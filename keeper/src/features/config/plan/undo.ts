@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../../compiler/types.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
 import { differInOperatingKeys } from '../../../model/rollout/operating.js'
-import { type Draft, stoppingRoles } from '../../../model/rollout/staging.js'
+import { type ConfigDraft, stoppingRoles } from '../../../model/rollout/staging.js'
 import { isWaveId } from '../../../model/waves.js'
 import { contentOf } from '../records/digest.js'
 import type { UndoRequest } from '../requests.js'
@@ -70,7 +70,7 @@ export function undoDrafts(
   target: FoundChangeSet,
   names: readonly string[],
   undoId: string,
-): { drafts: Draft[]; blobs: ReadonlyMap<string, Uint8Array> } {
+): { drafts: ConfigDraft[]; blobs: ReadonlyMap<string, Uint8Array> } {
   const sorted = names.toSorted()
   requireUnmoved(view, target, sorted)
   const blobs = new Map<string, Uint8Array>()
@@ -121,7 +121,7 @@ function undoDraftOf(
   name: string,
   changeSet: string,
   blobs: Map<string, Uint8Array>,
-): Draft[] {
+): ConfigDraft[] {
   const live = view.config(name)
   if (!live) return []
   const old = recordBefore(view, target, name)
@@ -139,7 +139,7 @@ export function draftOf(
   { name, old, revision }: { readonly name: string; readonly old: ConfigRecord | undefined; readonly revision: number },
   changeSet: string,
   adapted: () => ConfigRecord | undefined = () => old,
-): Draft[] {
+): ConfigDraft[] {
   const live = view.config(name)
   if (!live) return []
   if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${revision}`)

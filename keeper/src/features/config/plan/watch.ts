@@ -5,13 +5,13 @@ import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { StoredVerdict, VerdictRecord } from '../../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
 import { concernsOnlyLaterChanges, differInOperatingKeys } from '../../../model/rollout/operating.js'
-import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
+import type { ConfigDraft, StagedChange, Staging } from '../../../model/rollout/staging.js'
 import { concerns, roleSpecsOf } from '../../../model/touches/subjects.js'
 import { untried, writeVerdict, writeWatch } from '../../../model/verdict/stored.js'
 import type { Writes } from '../../../model/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishResult, PublishView } from '../types.js'
 
-type Planned = Pick<Change, 'drafts' | 'blobs' | 'touches'>
+type Planned = Pick<StagedChange, 'drafts' | 'blobs' | 'touches'>
 
 const blobsIn =
   (view: PublishView, { blobs }: Planned): PublishView['blob'] =>
@@ -39,7 +39,7 @@ export function writeChangeWatch(
   if (!view.storesVerdicts) return
   const { wallMs, watchMs = limits.changeWatchMs } = options
   // A process must not undo a restriction by failing, and capacity that was added in an incident must stay.
-  const isKept = ({ record, before, rotatedAt }: Draft): boolean =>
+  const isKept = ({ record, before, rotatedAt }: ConfigDraft): boolean =>
     record.name === ACCESS_CONFIG ||
     (before !== undefined && !rotatedAt && differInOperatingKeys(record, before.record, blobsIn(view, change)))
   const keptNames = change.drafts.filter(isKept).map(({ record }) => record.name)

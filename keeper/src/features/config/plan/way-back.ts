@@ -11,7 +11,13 @@ import { limits } from '../../../base/limits.js'
 import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
 import type { PendingRecord, SourceRecord } from '../../../model/records/config.js'
 import { isAtLastStep, type Rollout } from '../../../model/rollout/record.js'
-import { type Draft, isBlocking, isRestored, rolloutConflicts, stoppingRoles } from '../../../model/rollout/staging.js'
+import {
+  type ConfigDraft,
+  isBlocking,
+  isRestored,
+  rolloutConflicts,
+  stoppingRoles,
+} from '../../../model/rollout/staging.js'
 import { writeEnd, writeOvertaken } from '../../../model/rollout/writes.js'
 import type { Writes } from '../../../model/writes.js'
 import { contentOf, digestOf, valuesOf } from '../records/digest.js'
@@ -29,7 +35,7 @@ export interface WayBack {
   readonly id: string
   readonly rollout: Rollout | undefined
   /** They reach all processes at once, and no guard parks them. */
-  readonly drafts: readonly Draft[]
+  readonly drafts: readonly ConfigDraft[]
   /** Their values that neither the store nor the folder has. */
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
@@ -79,7 +85,7 @@ function revertOf(
   const byName = new Map([...drafts, ...heldDrafts].map((draft) => [draft.record.name, draft]))
   const { drafts: undo, blobs } = undoDrafts(view, target, undoableNames(view, target), changeSet)
   /** True if the files give the values of the undo, or of one of so many revisions before the change. */
-  const goesBack = ({ record, before: live }: Draft, revisions: number): boolean => {
+  const goesBack = ({ record, before: live }: ConfigDraft, revisions: number): boolean => {
     const { name } = record
     const values = valuesOf((byName.get(name) ?? live)?.record)
     const earlier = view.historyRevisions(name).filter((revision) => revision < target.modRevision)
@@ -88,16 +94,16 @@ function revertOf(
     return valuesOf(record) === values || earlier.slice(-revisions).some(isEarlier)
   }
   // After a change of comments or schemas alone, any files give the values from before. Then the text must return.
-  const hasReturned = ({ record, before: live }: Draft): boolean => {
+  const hasReturned = ({ record, before: live }: ConfigDraft): boolean => {
     const own = byName.get(record.name)?.record
     return (own && valuesOf(own) !== valuesOf(live?.record)) || contentOf(record) === contentOf(own)
   }
   const isExact = undo.every((one) => goesBack(one, 1))
-  const isLeft = (one: Draft): boolean =>
+  const isLeft = (one: ConfigDraft): boolean =>
     goesBack(one, 1) || (hasReturned(one) && goesBack(one, limits.staleRevisionsMax))
   if (!undo.every(isLeft) || !undo.some(hasReturned)) return undefined
   const held = new Set(heldDrafts)
-  const reverting = undo.flatMap((undone): Draft[] => {
+  const reverting = undo.flatMap((undone): ConfigDraft[] => {
     const own = byName.get(undone.record.name)
     if (!own || clusterFileGuards([own]).length > 0) return []
     // A hold does not block the way back, but it keeps its edit, such as the `count` of a `keeper scale`.
@@ -128,14 +134,18 @@ export function revertedParking(
 }
 
 /** The part of a proposal that takes one change back. For the source, its other files stay unpublished. */
-export function narrowed({ tree }: Proposal, source: SourceRecord | undefined, drafts: readonly Draft[]): Proposal {
+export function narrowed(
+  { tree }: Proposal,
+  source: SourceRecord | undefined,
+  drafts: readonly ConfigDraft[],
+): Proposal {
   const files = { differing: [], released: [], restored: [] }
   const nothingElse = { held: [], heldDrafts: [], otherOwners: [], stale: [], files }
   return { ...nothingElse, tree, drafts, published: publishedWith(source?.published ?? {}, drafts) }
 }
 
 /** The whole proposal, with the drafts that revert a change in place of those of the same configs. */
-export function withReverts(proposal: Proposal, reverting: readonly Draft[]): Proposal {
+export function withReverts(proposal: Proposal, reverting: readonly ConfigDraft[]): Proposal {
   const back = new Map(reverting.map((draft) => [draft.record.name, draft]))
   const ofHeld = reverting.filter(({ inPlaceOf }) => inPlaceOf)
   return {
@@ -147,7 +157,7 @@ export function withReverts(proposal: Proposal, reverting: readonly Draft[]): Pr
   }
 }
 
-function publishedWith(before: Proposal['published'], drafts: readonly Draft[]): Proposal['published'] {
+function publishedWith(before: Proposal['published'], drafts: readonly ConfigDraft[]): Proposal['published'] {
   const published = new Map(Object.entries(before))
   for (const record of drafts.map((draft) => draft.inPlaceOf ?? draft.record)) {
     if (record.removed) published.delete(record.name)

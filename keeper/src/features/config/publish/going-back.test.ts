@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { recordKey } from '../../../model/records.js'
-import { compiled, type Files, makeShop, type Shop } from '../testing/shop.js'
+import { compiled, makeShop, type Shop, type ShopFiles } from '../testing/shop.js'
 
-const room = (max: number): Files => ({ 'push/room.yaml': `max: ${max}\n` })
+const room = (max: number): ShopFiles => ({ 'push/room.yaml': `max: ${max}\n` })
 const undo = (shop: Shop, changeSet = '', more = {}) =>
   shop.publisher.undo({ changeSet, author: 'ann', reason: 'no good', ...more })
 const held = (shop: Shop) => readRecords(shop.member.store, 'default', 'hold').map(({ path }) => path)
@@ -46,7 +46,7 @@ describe('undo', () => {
 
   test('of a name takes back the newest change that touched the config or the role, and then the one before', async () => {
     const shop = makeShop()
-    const role = (slots: number): Files => ({ '_keeper/roles/push/room.yaml': `slots: ${slots}\n` })
+    const role = (slots: number): ShopFiles => ({ '_keeper/roles/push/room.yaml': `slots: ${slots}\n` })
     for (const max of [1, 2]) await shop.publish(room(max))
     await shop.publish({ ...room(2), ...role(1) })
     await shop.publish({ ...room(2), ...role(2) })
@@ -103,7 +103,7 @@ describe('undo', () => {
 describe('edit', () => {
   const compile = async (tree: { files: readonly { path: string; bytes: Uint8Array }[] }) =>
     compiled(Object.fromEntries(tree.files.map(({ path, bytes }) => [path, Buffer.from(bytes).toString()])))
-  const edit = (shop: Shop, name: string, files: Files, more = {}) =>
+  const edit = (shop: Shop, name: string, files: ShopFiles, more = {}) =>
     shop.publisher.edit({
       name,
       files: Object.entries(files).map(([path, text]) => ({ path, bytes: Buffer.from(text) })),

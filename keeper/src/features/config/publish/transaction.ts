@@ -12,7 +12,7 @@ import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
 import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/propose.js'
 import type { Compare } from '../../../store/types.js'
-import type { Change, CheckChange, CollectChangeWarnings } from '../../access/types.js'
+import type { CheckChange, CollectChangeWarnings, GuardedChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
@@ -42,7 +42,7 @@ export interface ChangeSetWriterOptions {
 }
 
 /** One change set to write. */
-export interface WriteRequest extends Pick<Change, 'rights' | 'permission' | 'waitedFor'> {
+export interface WriteRequest extends Pick<GuardedChange, 'rights' | 'permission' | 'waitedFor'> {
   readonly namespace: string
   readonly principal: string
   readonly changeSet: string

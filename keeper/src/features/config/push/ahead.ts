@@ -8,10 +8,10 @@ import { type CheckedHello, type ReportedVersion, readHeld } from '../../../sess
 import { State } from '../../../session/types.js'
 import type { Outbox, Subscription } from './outbox.js'
 import type { PushParts } from './parts.js'
-import { lacks, type Target } from './target.js'
+import { lacks, type PushTarget } from './target.js'
 import type { WentBack } from './went-back.js'
 
-const newestOf = (target: Target): Target => target.late ?? target
+const newestOf = (target: PushTarget): PushTarget => target.late ?? target
 
 /**
  * What a process claims changes only its own stream, and `WentBack`. The claims can be compared with this member's store,

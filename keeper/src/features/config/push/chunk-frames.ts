@@ -2,14 +2,14 @@ import { lengthOf, type Parts, partsOfChunk } from '@keeper/proto'
 import type { EncodedFrame } from '../../../session/types.js'
 
 /** The frames of one push, in order. */
-export type Frames = Pick<readonly EncodedFrame[], 'length' | 'at'>
+export type PushFrames = Pick<readonly EncodedFrame[], 'length' | 'at'>
 
 /**
  * A serialized Push as PushChunk frames. Each frame is made when a session needs it, and shared by all sessions that
  * need it in the same turn of the event loop. Its bytes are views of the values, so that sending a value costs no copy
  * of it.
  */
-export class ChunkFrames implements Frames {
+export class ChunkFrames implements PushFrames {
   readonly length: number
   readonly #push: Parts
   readonly #chunkBytes: number

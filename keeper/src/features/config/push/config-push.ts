@@ -2,7 +2,7 @@
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
-import type { Reading } from '../../../http/metrics.js'
+import type { ScrapedMetric } from '../../../http/metrics.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
 import {
@@ -30,7 +30,7 @@ import { TakenKeys } from '../keys/taken-keys.js'
 import { answersUnknownPush, applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import { FileReports } from '../ledger/file-reports.js'
-import type { Readers } from '../ledger/http-readers.js'
+import type { HttpReaders } from '../ledger/http-readers.js'
 import { RestartRequests } from '../ledger/restart-requests.js'
 import { Ahead } from './ahead.js'
 import type { Masks } from './masks.js'
@@ -71,7 +71,7 @@ export class ConfigPush implements SessionFeature {
     subscribe: (session, frame) => frame.subscribe && this.#subscribe(session, frame.subscribe),
   }
   readonly ofCompanions = ['acks', 'subscribe'] as const
-  readonly metrics: readonly Reading[] = [
+  readonly metrics: readonly ScrapedMetric[] = [
     {
       name: 'keeper_push_changes_encoded_total',
       help: 'Config values serialized for pushing.',
@@ -118,7 +118,7 @@ export class ConfigPush implements SessionFeature {
   }
 
   /** Processes that read by HTTP. */
-  get readers(): Readers {
+  get readers(): HttpReaders {
     return this.#parts.readers
   }
 

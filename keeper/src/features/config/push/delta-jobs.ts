@@ -1,12 +1,12 @@
 /**
  * Computes deltas between large values, once for each pair. It works in time slices, so that a completely changed value
- * of megabytes does not delay sessions, heartbeats or the log. A `Target` is the value that a process should get.
+ * of megabytes does not delay sessions, heartbeats or the log. A `PushTarget` is the value that a process should get.
  */
 
 import type { Clock } from '../../../base/clock.js'
 import type { BlobPiece } from '../../../store/types.js'
 import { deltaSteps } from './delta.js'
-import type { Target } from './target.js'
+import type { PushTarget } from './target.js'
 
 export interface DeltaJobsOptions {
   readonly clock: Clock
@@ -27,17 +27,17 @@ export interface DeltaJobsOptions {
 }
 
 interface Job {
-  readonly target: Target
+  readonly target: PushTarget
   readonly baseHash: string
-  readonly steps: Generator<undefined, Target>
+  readonly steps: Generator<undefined, PushTarget>
 }
 
 export class DeltaJobs {
   readonly #options: DeltaJobsOptions
   /** Target → base hash → the target as a delta, or unchanged if a delta would save little. */
-  #results = new Map<Target, Map<string, Target>>()
+  #results = new Map<PushTarget, Map<string, PushTarget>>()
   /** Targets that are always sent whole. Their size is read from the store once, not for each process. */
-  readonly #small = new WeakSet<Target>()
+  readonly #small = new WeakSet<PushTarget>()
   /** The first job is being worked on. */
   #jobs: Job[] = []
   #isArmed = false
@@ -49,9 +49,9 @@ export class DeltaJobs {
   }
 
   /** The target as sent to a process that runs the value `baseHash`. Undefined while the delta is being computed. */
-  from(baseHash: string, target: Target): Target | undefined {
+  from(baseHash: string, target: PushTarget): PushTarget | undefined {
     if (this.#small.has(target)) return target
-    const bases = this.#results.get(target) ?? new Map<string, Target>()
+    const bases = this.#results.get(target) ?? new Map<string, PushTarget>()
     const made = bases.get(baseHash)
     if (made) return made
     const jobs = this.#jobs.filter((job) => job.target === target)
@@ -72,7 +72,7 @@ export class DeltaJobs {
   }
 
   /** Starts a job. Most finish at once, because a few changed lines take less than a slice. */
-  #begin(job: Job): Target | undefined {
+  #begin(job: Job): PushTarget | undefined {
     this.#jobs.push(job)
     // Work at once if no other job waits and the slice has time left. Otherwise, or if unfinished, a timer continues.
     if (this.#jobs.length > 1 || this.#spentMs >= this.#options.sliceMs || !this.#workOn(job)) this.#arm()
@@ -106,14 +106,14 @@ export class DeltaJobs {
     return false
   }
 
-  #finish(job: Job, made: Target): true {
+  #finish(job: Job, made: PushTarget): true {
     this.#jobs = this.#jobs.filter((other) => other !== job)
-    const bases = this.#results.get(job.target) ?? new Map<string, Target>()
+    const bases = this.#results.get(job.target) ?? new Map<string, PushTarget>()
     this.#results.set(job.target, bases.set(job.baseHash, made))
     return true
   }
 
-  *#steps(baseHash: string, target: Target): Generator<undefined, Target> {
+  *#steps(baseHash: string, target: PushTarget): Generator<undefined, PushTarget> {
     const { pieces, blob } = this.#options
     const of = (hash: string) => ({ pieces: pieces(hash), bytesOf: (piece: BlobPiece) => blob(piece.hash) })
     const [base, next] = [of(baseHash), of(target.hash)]
@@ -128,7 +128,7 @@ export class DeltaJobs {
  * Runs one step of a job, and returns its result if it is done. If a value cannot be read, the result is the target
  * without a delta, and sending that reports the error.
  */
-function stepOf({ steps, target }: Job): Target | undefined {
+function stepOf({ steps, target }: Job): PushTarget | undefined {
   try {
     const { done, value } = steps.next()
     return done ? value : undefined

@@ -17,22 +17,22 @@ import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
 import { selectorsOf } from './selectors.js'
 import type { DeliveryWindow } from './staggering.js'
-import { EXCLUDED, type Target, targetOf, variantOf, withSecrets, withSource } from './target.js'
+import { EXCLUDED, type PushTarget, targetOf, variantOf, withSecrets, withSource } from './target.js'
 
 /** One process that wants one config. The index sets `group` and `at`. */
 export interface Subscriber {
   readonly labels: Readonly<Record<string, string>>
   /** True if it writes the value to a file, and so takes its spelling. */
   readonly writesFiles: boolean
-  group: Group<this>
+  group: SubscriberGroup<this>
   /** Index in `group.members`. */
   at: number
 }
 
 /** Subscribers that get the same value. */
-export interface Group<S> {
+export interface SubscriberGroup<S> {
   readonly key: string
-  target: Target
+  target: PushTarget
   readonly members: S[]
 }
 
@@ -53,7 +53,7 @@ export class Interest<S extends Subscriber> {
   readonly key: string
   readonly namespace: string
   readonly name: string
-  readonly groups = new Map<string, Group<S>>()
+  readonly groups = new Map<string, SubscriberGroup<S>>()
   count = 0
   /** Ledger rows of the config changed since its listeners were called. */
   ledgerDirty = false
@@ -67,8 +67,8 @@ export class Interest<S extends Subscriber> {
   #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
-  /** Groups with an equal value share one `Target` (the value to send), and so share its encoded bytes. */
-  #targets = new Map<string, Target>()
+  /** Groups with an equal value share one `PushTarget` (the value to send), and so share its encoded bytes. */
+  #targets = new Map<string, PushTarget>()
   /** Values with their secrets in place, by the hash of the value that names them. `BEFORE` marks the old ones. */
   #filled = new Map<string, Filled>()
   /** The answers of `hasExactIntegers`, by hash. */
@@ -93,7 +93,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** True if this process has the newest revision by a step of its rollout before the last. */
-  isCanary({ key }: Group<S>, { cluster, role }: Readonly<Record<string, string>>): boolean {
+  isCanary({ key }: SubscriberGroup<S>, { cluster, role }: Readonly<Record<string, string>>): boolean {
     const rollout = this.#staged?.rollout
     if (!rollout || rollout.record.ended || key.startsWith(BEFORE)) return false
     const part = rollout.part(`${cluster}/${role}`)
@@ -101,7 +101,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** The group of such processes; made if there is none yet. */
-  groupFor(labels: Subscriber['labels'], writesFiles = false): Group<S> {
+  groupFor(labels: Subscriber['labels'], writesFiles = false): SubscriberGroup<S> {
     const staged = this.#staged
     const waits = staged !== undefined && !staged.rollout.reaches(labels)
     const variant = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
@@ -109,7 +109,7 @@ export class Interest<S extends Subscriber> {
     return getOrInsert(this.groups, key, () => ({ key, target: this.#target(key), members: [] }))
   }
 
-  add(subscriber: S, group: Group<S>): void {
+  add(subscriber: S, group: SubscriberGroup<S>): void {
     subscriber.group = group
     subscriber.at = group.members.length
     group.members.push(subscriber)
@@ -137,7 +137,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** Whether a target's value has an integer beyond 2^53. */
-  hasExactIntegers({ kind, hash, opened }: Target): boolean {
+  hasExactIntegers({ kind, hash, opened }: PushTarget): boolean {
     if (kind !== 'value') return false
     const known = this.#isExact.get(hash)
     if (known !== undefined) return known
@@ -152,7 +152,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** Forgets a group without members. */
-  discard(group: Group<S>): this {
+  discard(group: SubscriberGroup<S>): this {
     if (group.members.length === 0) this.groups.delete(group.key)
     return this
   }
@@ -205,7 +205,7 @@ export class Interest<S extends Subscriber> {
   }
 
   /** Computes a group's target. If the store lacks the value, logs an error and keeps the previous target. */
-  #target(key: string, before?: Target): Target {
+  #target(key: string, before?: PushTarget): PushTarget {
     const desired = key.startsWith(BEFORE)
       ? this.#staged?.before
       : { record: this.#record, modRevision: this.#modRevision }
@@ -230,7 +230,7 @@ export class Interest<S extends Subscriber> {
     return getOrInsert(this.#targets, id, () => (same ? before : next))
   }
 
-  #withSecrets(bare: Target, prefix: string): Target {
+  #withSecrets(bare: PushTarget, prefix: string): PushTarget {
     const { size } = this.#filled
     if (size === 0) return bare
     const secretsRevision = Math.max(...[...this.#filled.values()].map(({ revision }) => revision))
@@ -292,7 +292,7 @@ export class InterestIndex<S extends Subscriber> {
   }
 }
 
-const isSame = (a: Target, b: Target): boolean =>
+const isSame = (a: PushTarget, b: PushTarget): boolean =>
   a.hash === b.hash &&
   a.kind === b.kind &&
   a.syntax === b.syntax &&

@@ -6,6 +6,7 @@
 import { Mask } from '@keeper/agent/mask'
 import { asKeeperError, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import type { Labels } from '../../../model/audience.js'
 import { countRecords, readRecord } from '../../../model/read.js'
 import type { RetiredValue } from '../../../model/records/secret.js'
 import type { Member } from '../../../node/types.js'
@@ -13,8 +14,6 @@ import { type RecordChange, watchRecords } from '../../../runtime/record-watch.j
 import type { Masking } from '../../../session/wire/free-text.js'
 import { SecretUses, type Use } from './secret-uses.js'
 import { formsOf, type SecretValues } from './secret-values.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** A value of a secret, and the period in which it was current. */
 interface SecretValue extends RetiredValue {

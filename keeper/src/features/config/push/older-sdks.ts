@@ -4,7 +4,7 @@ import { parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { getOrInsert } from '../../../base/maps.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { Target } from './target.js'
+import type { PushTarget } from './target.js'
 
 const parseValue = (bytes: Uint8Array): unknown => parseExact(decodeText(bytes))
 
@@ -12,9 +12,11 @@ const parseValue = (bytes: Uint8Array): unknown => parseExact(decodeText(bytes))
 const WHOLE = ''
 
 /** Returns a function that gives the start-only keys in which a target differs from the value of a hash. */
-export function startOnlyFinder(store: Pick<StoreReader, 'blob'>): (hash: string, target: Target) => readonly string[] {
-  const known = new WeakMap<Target, Map<string, readonly string[]>>()
-  const compare = (hash: string, target: Target): readonly string[] => {
+export function startOnlyFinder(
+  store: Pick<StoreReader, 'blob'>,
+): (hash: string, target: PushTarget) => readonly string[] {
+  const known = new WeakMap<PushTarget, Map<string, readonly string[]>>()
+  const compare = (hash: string, target: PushTarget): readonly string[] => {
     if (hash === target.hash) return []
     const [before, after] = [store.blob(hash), store.blob(target.hash)]
     return before && after ? startOnlyChanges(parseValue(before), parseValue(after), target.startOnly ?? []) : [WHOLE]

@@ -15,12 +15,12 @@ import type { RowConfigs } from '../../../session/stream/row.js'
 import type { Session } from '../../../session/stream/session.js'
 import { isRefusal, type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { ConfigTypes } from '../keys/config-types.js'
-import type { Frames } from './chunk-frames.js'
+import type { PushFrames } from './chunk-frames.js'
 import { failingSince, failureBeforeNext } from './earlier-failure.js'
-import type { Group, Interest, Subscriber } from './interest.js'
+import type { Interest, Subscriber, SubscriberGroup } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
-import { dueTarget, lacks, type Target, withAllStartOnly, withoutUnits, withReceipt } from './target.js'
+import { dueTarget, lacks, type PushTarget, withAllStartOnly, withoutUnits, withReceipt } from './target.js'
 
 /** Which values and delta encodings a process supports. */
 export interface PushSupport {
@@ -37,7 +37,7 @@ export interface PushSupport {
   /** It decodes durations, and so takes the units of the schema. */
   readonly takesUnits?: boolean
   /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
-  readonly findStartOnly?: ((hash: string, target: Target) => readonly string[]) | undefined
+  readonly findStartOnly?: ((hash: string, target: PushTarget) => readonly string[]) | undefined
 }
 
 /** Why a program needs a restart for a rendered file, by what runs it. */
@@ -76,7 +76,7 @@ export class Outbox implements RowConfigs {
   pushEpoch: number
   readonly support: PushSupport
   /** The rest of a chunked push; no other push may start before it is through. */
-  #chunks: { readonly frames: Frames; next: number } | undefined
+  #chunks: { readonly frames: PushFrames; next: number } | undefined
   #pushes = 0
 
   constructor(session: Session, support: PushSupport, storeEpoch: number) {
@@ -228,7 +228,7 @@ export class Outbox implements RowConfigs {
     }
   }
 
-  #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): Target {
+  #dueTarget({ interest, group, revision, runRevision, isAhead }: Subscription): PushTarget {
     const whole = dueTarget(group.target, revision)
     const due = whole.units && !this.support.takesUnits ? withoutUnits(whole) : whole
     const marked = this.isAllStartOnly ? withAllStartOnly(due) : due
@@ -241,7 +241,7 @@ export class Outbox implements RowConfigs {
   }
 
   /** Compares the values on behalf of a client that does not. The result lasts as long as this stream. */
-  #findStartOnly(subscription: Subscription, target: Target): void {
+  #findStartOnly(subscription: Subscription, target: PushTarget): void {
     const find = this.support.findStartOnly
     if (!find || target.kind !== 'value') return
     // A value that a new process has only named may be one from its disk, which the program has never read.
@@ -282,7 +282,7 @@ export class Subscription implements Subscriber {
   readonly interest: Interest<Subscription>
   readonly writesFiles: boolean
   // Interest.add sets it before any use.
-  declare group: Group<this>
+  declare group: SubscriberGroup<this>
   at = 0
   /** Hash and revision of the value last sent, or held at hello; '' for none. */
   hash = ''

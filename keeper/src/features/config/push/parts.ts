@@ -8,7 +8,7 @@ import type { Member } from '../../../node/types.js'
 import type { SessionHub } from '../../../session/hub/hub.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { SessionLimits } from '../../../session/wire/options.js'
-import { Readers } from '../ledger/http-readers.js'
+import { HttpReaders } from '../ledger/http-readers.js'
 import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
 import { Masks } from './masks.js'
@@ -34,7 +34,7 @@ export interface PushParts extends Required<Omit<ConfigPushOptions, 'limits' | '
   readonly storeEpoch: number
   readonly index: InterestIndex<Subscription>
   readonly cache: PushCache
-  readonly readers: Readers
+  readonly readers: HttpReaders
   readonly ledger: Ledger
   readonly masks: Masks
 }
@@ -54,7 +54,7 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     readers: () => readers,
     coalesceMs: limits.ledgerCoalesceMs,
   })
-  const readers = new Readers({
+  const readers = new HttpReaders({
     store,
     clock,
     limits,

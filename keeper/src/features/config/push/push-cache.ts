@@ -16,10 +16,10 @@ import {
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import type { BlobPiece } from '../../../store/types.js'
-import { ChunkFrames, type Frames } from './chunk-frames.js'
+import { ChunkFrames, type PushFrames } from './chunk-frames.js'
 import { DeltaJobs, type DeltaJobsOptions } from './delta-jobs.js'
 import type { Spellings } from './spellings.js'
-import type { Delta, Target } from './target.js'
+import type { Delta, PushTarget } from './target.js'
 
 /** The length of the hash prefix that is sent as a checksum. A wrong value passes with a probability of 1 in 2^64. */
 const CHECK_BYTES = 8
@@ -42,15 +42,15 @@ export interface PushCacheOptions {
 export class PushNode {
   /** The newest revision among the changes. */
   readonly revision: number
-  readonly target: Target | undefined
+  readonly target: PushTarget | undefined
   readonly parent: PushNode | undefined
   /** True if the set is for one process. The cache does not keep it, so that no process can fill the cache. */
   readonly isPrivate: boolean
-  readonly #children = new Map<Target, PushNode>()
+  readonly #children = new Map<PushTarget, PushNode>()
   /** The chunks of a large push are kept only while a stream sends them, so that large values do not stay in memory. */
-  frames: Frames | WeakRef<ChunkFrames> | undefined
+  frames: PushFrames | WeakRef<ChunkFrames> | undefined
 
-  constructor(parent?: PushNode, target?: Target) {
+  constructor(parent?: PushNode, target?: PushTarget) {
     this.parent = parent
     this.target = target
     this.isPrivate = parent?.isPrivate === true || target?.raised !== undefined
@@ -58,7 +58,7 @@ export class PushNode {
   }
 
   /** The set with one change more. */
-  with(target: Target): PushNode {
+  with(target: PushTarget): PushNode {
     const known = this.#children.get(target)
     if (known) return known
     const child = new PushNode(this, target)
@@ -67,7 +67,7 @@ export class PushNode {
   }
 
   /** The changes in the order they were added. */
-  targets(): Target[] {
+  targets(): PushTarget[] {
     const before = this.parent?.targets() ?? []
     return this.target ? [...before, this.target] : before
   }
@@ -76,10 +76,10 @@ export class PushNode {
 export class PushCache {
   readonly spellings: Spellings
   readonly #options: PushCacheOptions
-  readonly #changes = new Map<Target, Parts>()
+  readonly #changes = new Map<PushTarget, Parts>()
   readonly #deltas: DeltaJobs
   /** A target sent as a delta → its brief form, which has a short checksum instead of the hashes. */
-  readonly #briefs = new WeakMap<Target, Target>()
+  readonly #briefs = new WeakMap<PushTarget, PushTarget>()
   #root = new PushNode()
   #bytes = 0
   /** ConfigChanges serialized and pushes joined since the start. */
@@ -119,14 +119,14 @@ export class PushCache {
    * The target as it is sent to a process that runs with the value of `baseHash`: as a difference where that is much
    * smaller, in the brief form if asked for. Undefined while the difference is being made.
    */
-  from(baseHash: string, target: Target, brief = false): Target | undefined {
+  from(baseHash: string, target: PushTarget, brief = false): PushTarget | undefined {
     // `opened` is not in the store, so no delta can be computed for it.
     if (target.kind !== 'value' || target.opened || target.raised || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
     return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
   }
 
-  #briefFormOf(target: Target, delta: Delta): Target {
+  #briefFormOf(target: PushTarget, delta: Delta): PushTarget {
     const known = this.#briefs.get(target) ?? { ...target, delta: { ...delta, brief: true } }
     this.#briefs.set(target, known)
     return known
@@ -139,12 +139,12 @@ export class PushCache {
   }
 
   /** The frames of a push of this set: one, or the chunks of one. */
-  frames(node: PushNode): Frames {
+  frames(node: PushNode): PushFrames {
     const known = node.frames instanceof WeakRef ? node.frames.deref() : node.frames
     return known ?? this.#join(node)
   }
 
-  #join(node: PushNode): Frames {
+  #join(node: PushNode): PushFrames {
     this.made.pushes++
     const { chunkBytes } = this.#options
     const storeEpoch = node.target?.raised?.storeEpoch ?? this.#options.storeEpoch
@@ -162,7 +162,7 @@ export class PushCache {
     return frames
   }
 
-  #change(target: Target, pushRevision: number): Parts {
+  #change(target: PushTarget, pushRevision: number): Parts {
     if (target.delta?.brief) return [this.#encodeBrief(target, target.delta.bytes, pushRevision)]
     if (target.raised) return this.#encode({ ...target, revision: target.raised.revision })
     const known = this.#changes.get(target)
@@ -177,7 +177,7 @@ export class PushCache {
   }
 
   /** Encodes only the fields that the process cannot derive, so that a small delta has little overhead. */
-  #encodeBrief(target: Target, delta: Uint8Array, pushRevision: number): Uint8Array {
+  #encodeBrief(target: PushTarget, delta: Uint8Array, pushRevision: number): Uint8Array {
     const { name, revision, hash, syntax = '', wantsReceipt = false } = target
     this.made.changes++
     const check = Buffer.from(hash.slice(0, 2 * CHECK_BYTES), 'hex')
@@ -194,7 +194,7 @@ export class PushCache {
     })
   }
 
-  #encode(target: Target): Parts {
+  #encode(target: PushTarget): Parts {
     this.made.changes++
     const { name, revision, hash, committedUnixMs, syntax = '', wantsReceipt = false } = target
     const common = { name, revision, committedUnixMs, wantsReceipt, units: target.units?.text ?? '' }

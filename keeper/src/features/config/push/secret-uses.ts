@@ -3,7 +3,7 @@
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { getOrInsert } from '../../../base/maps.js'
-import { hashFor } from '../../../model/audience.js'
+import { hashFor, type Labels } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { hasPlaceholderOf } from '../../../model/records/secret.js'
@@ -11,8 +11,6 @@ import { decodeRecord, recordRange } from '../../../model/records.js'
 import { envPointersOf, roleFileName } from '../../../model/role.js'
 import { stagedOf } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /** A period in which a process could receive a secret, in wall time. `untilMs` is infinite while it still can. */
 export interface Use {

@@ -10,9 +10,9 @@ import { threadFile } from '../../../base/thread-file.js'
 import { syntaxText } from '../../../compiler/formats/syntax.js'
 import { type SpellingJob, sizeOf, spellingJobOf, syntaxOfJob } from '../../../compiler/rewrite/spelling.js'
 import type { StoreReader } from '../../../store/types.js'
-import { type Target, withSyntax } from './target.js'
+import { type PushTarget, withSyntax } from './target.js'
 
-type Source = NonNullable<Target['source']>
+type Source = NonNullable<PushTarget['source']>
 
 /** This thread spends at most one part in so many of its time on spellings. */
 const TIME_SHARE = 4
@@ -40,7 +40,7 @@ export class Spellings {
   }
 
   /** The target with the spelling of its file. Undefined while that is being made. */
-  of(target: Target): Target | undefined {
+  of(target: PushTarget): PushTarget | undefined {
     const { source } = target
     if (!source) return target
     if (!this.#made.has(source)) this.#begin(source, target.hash)

@@ -16,7 +16,7 @@ import { startOnlyOf } from '../../../model/start-only.js'
 import type { StoreReader } from '../../../store/types.js'
 import { asWhitespace, type Filled } from './secret-values.js'
 
-export interface Target {
+export interface PushTarget {
   readonly name: string
   /**
    * `removed`: the config was deleted. `excluded`: it exists, but this group is outside its audience.
@@ -33,7 +33,7 @@ export interface Target {
    * The same value under the record's own revision, if that is newer. A process that moves from a newer variant to an
    * older one, because the overlays changed, gets this instead, so that its revision never decreases.
    */
-  readonly late?: Target
+  readonly late?: PushTarget
   /** The JSON with its secrets filled in, or with the mark of its files. It is sent instead of the blob of `hash`. */
   readonly opened?: Uint8Array
   /** As `ConfigChange.short_secrets`, if the value has secrets. */
@@ -69,19 +69,19 @@ export interface Delta {
 export const EXCLUDED = 'excluded'
 
 /** Does a process that holds (or was sent) the value of `hash`, '' for none, lack `target`? */
-export function lacks(hash: string, target: Target): boolean {
+export function lacks(hash: string, target: PushTarget): boolean {
   if (target.kind === 'value') return hash !== target.hash
   // The process must be told to drop its value if the config was removed, or if it left the audience.
   return target.kind !== 'absent' && hash !== ''
 }
 
 /** Chooses the target to send to a process that has `revision` of the config. */
-export const dueTarget = (target: Target, revision: number): Target =>
+export const dueTarget = (target: PushTarget, revision: number): PushTarget =>
   revision >= target.revision && target.late ? target.late : target
 
 /** Gives each target one twin with `fields`, so that the processes of a role share its encoded bytes. */
-function twinsWith(fields: Partial<Target>): (target: Target) => Target {
-  const twins = new WeakMap<Target, Target>()
+function twinsWith(fields: Partial<PushTarget>): (target: PushTarget) => PushTarget {
+  const twins = new WeakMap<PushTarget, PushTarget>()
   return (target) => getOrInsert(twins, target, () => ({ ...target, ...fields }))
 }
 
@@ -92,10 +92,10 @@ export const withReceipt = twinsWith({ wantsReceipt: true })
 
 export const withoutUnits = twinsWith({ units: undefined })
 
-const unitsByRecord = new WeakMap<ConfigRecord, Target['units']>()
+const unitsByRecord = new WeakMap<ConfigRecord, PushTarget['units']>()
 
 /** Reads the units from the stored schema, which the records of all releases have. */
-function unitsOf(record: ConfigRecord, store: Pick<StoreReader, 'blob'>): Target['units'] {
+function unitsOf(record: ConfigRecord, store: Pick<StoreReader, 'blob'>): PushTarget['units'] {
   if (record.schemaHash === undefined || unitsByRecord.has(record)) return unitsByRecord.get(record)
   const schema = store.blob(record.schemaHash)
   const text = schema ? unitGraph(parseJson(sourceText(schema)).value ?? null) : ''
@@ -103,10 +103,10 @@ function unitsOf(record: ConfigRecord, store: Pick<StoreReader, 'blob'>): Target
   return unitsByRecord.get(record)
 }
 
-const bySyntax = new WeakMap<Target, Map<string, Target>>()
+const bySyntax = new WeakMap<PushTarget, Map<string, PushTarget>>()
 
 /** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
-export function withSyntax(target: Target, syntax: string | undefined): Target {
+export function withSyntax(target: PushTarget, syntax: string | undefined): PushTarget {
   if (syntax === undefined || syntax === target.syntax) return target
   const twins = getOrInsert(bySyntax, target, () => new Map())
   return getOrInsert(twins, syntax, () => ({ ...target, syntax }))
@@ -125,8 +125,8 @@ export function targetOf(
   modRevision: number,
   committedMs: (revision: number) => number,
   store?: Pick<StoreReader, 'blob'>,
-): Target {
-  const bare = (kind: 'removed' | 'excluded' | 'absent'): Target => ({
+): PushTarget {
+  const bare = (kind: 'removed' | 'excluded' | 'absent'): PushTarget => ({
     name,
     kind,
     revision: modRevision,
@@ -151,7 +151,7 @@ export function targetOf(
     ...(syntax && { syntax }),
     ...(units && { units }),
   } as const
-  const at = (revision: number): Target => ({ ...value, revision, committedUnixMs: committedMs(revision) })
+  const at = (revision: number): PushTarget => ({ ...value, revision, committedUnixMs: committedMs(revision) })
   return revision < modRevision ? { ...at(revision), late: at(modRevision) } : at(revision)
 }
 
@@ -159,7 +159,7 @@ export function targetOf(
  * The target with its secrets in place. A change of any secret that the config names counts for all its variants
  * (`secretsRevision`), so that the revision never steps back for a process that changes its variant.
  */
-export function withSecrets(target: Target, filled: Filled | undefined, secretsRevision: number): Target {
+export function withSecrets(target: PushTarget, filled: Filled | undefined, secretsRevision: number): PushTarget {
   if (target.kind !== 'value') return target
   if (filled?.error) return { ...target, kind: 'absent', hash: '', refusal: filled.error }
   const value = filled
@@ -181,11 +181,11 @@ export function withSecrets(target: Target, filled: Filled | undefined, secretsR
  * of. So a new order or comment is another value for that client, in the push and in the ledger.
  */
 export function withSource(
-  target: Target,
-  source: NonNullable<Target['source']>,
+  target: PushTarget,
+  source: NonNullable<PushTarget['source']>,
   modRevision: number,
   store: Pick<StoreReader, 'blob'>,
-): Target {
+): PushTarget {
   const { record, variant } = source
   const isMarked = record.keepsSource && syntaxOf(record.files[0])
   const json = isMarked && (target.opened ?? store.blob(target.hash))

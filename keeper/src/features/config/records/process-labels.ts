@@ -1,11 +1,10 @@
+import type { Labels } from '../../../model/audience.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { decodeRecord, recordPath, recordRange } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import { watchRecords } from '../../../runtime/record-watch.js'
 import type { KeyValue, StoreReader } from '../../../store/types.js'
-
-type Labels = Readonly<Record<string, string>>
 
 interface CachedLabels {
   readonly modRevision: number

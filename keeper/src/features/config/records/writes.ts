@@ -6,7 +6,7 @@ import { PENDING_DELETES_KEY } from '../../../model/pending-deletes.js'
 import type { ChangeSetRecord, ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { revisionsNeededBy } from '../../../model/rollout/operating.js'
-import type { Draft } from '../../../model/rollout/staging.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { earlierMarks } from '../../../model/start-only.js'
 import type { Writes } from '../../../model/writes.js'
 import type { PublishOptions, PublishView } from '../types.js'
@@ -19,7 +19,7 @@ export const BULK_CONFIGS = 1_000
 export function writeDrafts(
   writes: Writes,
   view: PublishView,
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   options: PublishOptions,
   staged = false,
 ): void {
@@ -57,7 +57,7 @@ export function writeDrafts(
  * Adds transaction conditions: no referenced blob is about to be deleted and, for small change sets, each blob exists.
  * Throws E_CONFLICT while a blob is being deleted; the next attempt writes the blob again.
  */
-const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly Draft[]): void =>
+const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly ConfigDraft[]): void =>
   compareHashes(writes, view, new Set(drafts.flatMap(({ record }) => blobsOf(record))), drafts.length <= BULK_CONFIGS)
 
 /** As `compareBlobs`, for any hashes. `each` adds one condition for each blob. */
@@ -72,7 +72,7 @@ export function compareHashes(writes: Writes, view: PublishView, hashes: Readonl
 }
 
 /** Adds the transaction conditions that all referenced secrets are as checked. Throws E_SECRET_UNKNOWN. */
-function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draft[]): void {
+function compareSecrets(writes: Writes, view: PublishView, drafts: readonly ConfigDraft[]): void {
   const users = new Map<string, string>()
   for (const { record } of drafts) for (const { name } of record.secrets ?? []) users.set(name, record.name)
   const missing = [...users.keys()].filter((name) => !view.hasSecret(name)).sort()
@@ -88,7 +88,13 @@ function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Draf
   for (const name of users.keys()) writes.expect(recordKey(view.namespace, 'secret', name), view.secret(name))
 }
 
-function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: PublishOptions, isBulk: boolean): void {
+function writeDraft(
+  writes: Writes,
+  view: PublishView,
+  draft: ConfigDraft,
+  options: PublishOptions,
+  isBulk: boolean,
+): void {
   const { author, reason, wallMs } = options
   const { record, before, inPlaceOf } = draft
   // No file has this content, so the hold must go on comparing the files with its edit.
@@ -104,7 +110,7 @@ function writeDraft(writes: Writes, view: PublishView, draft: Draft, options: Pu
 }
 
 /** Replaces the delivery fields, which a restored old revision may carry, with those of this change set. */
-function withDelivery(draft: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+function withDelivery(draft: ConfigDraft, { spreadMs = 0 }: PublishOptions, staged: boolean): ConfigDraft {
   const { record, before, operating } = draft
   // `stagedFrom` is the revision that processes keep until the rollout reaches them; 0 for a new config.
   // `operating` is set for a change of a role file that needs no rollout, such as a new `count`.

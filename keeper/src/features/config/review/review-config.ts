@@ -2,28 +2,28 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { getOrInsert } from '../../../base/maps.js'
 import { builtInSchema } from '../../../compiler/source/role-files.js'
-import { inAudience, variantFor } from '../../../model/audience.js'
+import { inAudience, type Labels, variantFor } from '../../../model/audience.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
-import type { Draft } from '../../../model/rollout/staging.js'
-import { type Comparison, comparisonOf } from '../plan/deltas.js'
+import type { ConfigDraft } from '../../../model/rollout/staging.js'
+import { comparisonOf, type ValueComparer } from '../plan/deltas.js'
 import { digestOf } from '../records/digest.js'
 import type { PublishView } from '../types.js'
-import type { LiveProcess, Outcome, ReviewedConfig } from './types.js'
-import { type Labels, pairFor, Repeats, variantLabels } from './value-pairs.js'
+import type { ReviewedConfig, ReviewedProcess, ValueTransition } from './types.js'
+import { pairFor, Repeats, variantLabels } from './value-pairs.js'
 
 /** The processes that the change of a config touches, and those in its audience that keep their value. */
-export interface Concerned {
-  readonly touched: readonly LiveProcess[]
-  readonly unchanged: readonly LiveProcess[]
+export interface ReviewedProcesses {
+  readonly touched: readonly ReviewedProcess[]
+  readonly unchanged: readonly ReviewedProcess[]
 }
 
 /** Reviews the change of one config. `isWhole` lists all outcomes. */
 export function reviewConfig(
-  { record, before }: Draft,
-  comparison: Comparison,
-  { touched, unchanged }: Concerned = { touched: [], unchanged: [] },
+  { record, before }: ConfigDraft,
+  comparison: ValueComparer,
+  { touched, unchanged }: ReviewedProcesses = { touched: [], unchanged: [] },
   isWhole = false,
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
@@ -65,7 +65,7 @@ interface Transition {
   readonly to: Value
   /** Labels that make this transition; undefined for the base value. */
   readonly labels: Labels | undefined
-  readonly processes: LiveProcess[]
+  readonly processes: ReviewedProcess[]
 }
 
 interface Value {
@@ -81,7 +81,7 @@ const isChange = ({ from, to }: Transition): boolean => from.hash !== to.hash
 function transitionsOf(
   live: ConfigRecord | undefined,
   next: ConfigRecord | undefined,
-  concerned: readonly LiveProcess[],
+  concerned: readonly ReviewedProcess[],
 ): Transition[] {
   const transitions = new Map<string, Transition>()
   const transition = (from: Value, to: Value, labels?: Labels): Transition => {
@@ -125,10 +125,10 @@ const variantValue = (record: ConfigRecord, variant: ConfigVariant | undefined):
     ? { hash: variant.hash, overlays: variant.overlays.flatMap((at) => record.overlays[at]?.file ?? []) }
     : nothing
 
-function outcomeOf({ from, to, processes }: Transition, comparison: Comparison): Omit<Outcome, 'compared'> {
+function outcomeOf({ from, to, processes }: Transition, comparison: ValueComparer): Omit<ValueTransition, 'compared'> {
   const comparable = from.hash !== to.hash && from.hash !== '' && to.hash !== ''
   const { paths, total } = comparable ? comparison.paths(from.hash, to.hash) : { paths: [], total: 0 }
-  const count = (state: LiveProcess['state']) => processes.filter((process) => process.state === state).length
+  const count = (state: ReviewedProcess['state']) => processes.filter((process) => process.state === state).length
   return {
     overlays: to.overlays,
     overlaysBefore: from.overlays,
@@ -145,14 +145,17 @@ function outcomeOf({ from, to, processes }: Transition, comparison: Comparison):
 }
 
 /** The type changes of a config without a schema; empty for one with a schema. */
-export function typesChanged({ record, before }: Draft, between: Comparison['types']): ReviewedConfig['types'] {
+export function typesChanged(
+  { record, before }: ConfigDraft,
+  between: ValueComparer['types'],
+): ReviewedConfig['types'] {
   const live = before && !before.record.removed ? before.record : undefined
   const hasSchema = record.schemaHash !== undefined || builtInSchema(record.name) !== undefined
   return record.removed || hasSchema ? [] : typesOf(transitionsOf(live, record, []), between)
 }
 
 /** Lists the type changes. A path is listed once, for the first value in which its type changes. */
-function typesOf(transitions: readonly Transition[], between: Comparison['types']): ReviewedConfig['types'] {
+function typesOf(transitions: readonly Transition[], between: ValueComparer['types']): ReviewedConfig['types'] {
   const found = new Map<string, ReviewedConfig['types'][number]>()
   for (const { from, to } of transitions) {
     if (from.hash === '' || to.hash === '' || from.hash === to.hash) continue
@@ -165,7 +168,7 @@ function typesOf(transitions: readonly Transition[], between: Comparison['types'
 /** E_TYPE_CHANGED if a value of a config without a schema changes its type. */
 export function changedTypes(
   view: PublishView,
-  drafts: readonly Draft[],
+  drafts: readonly ConfigDraft[],
   blobs: ReadonlyMap<string, Uint8Array>,
 ): KeeperError | undefined {
   const changes = drafts

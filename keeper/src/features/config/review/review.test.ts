@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { viewOf } from '../records/view.js'
-import { compiled, type Files, makeShop, type Shop } from '../testing/shop.js'
+import { compiled, makeShop, type Shop, type ShopFiles } from '../testing/shop.js'
 import type { PublishOptions } from '../types.js'
 import { reviewPublish } from './review.js'
-import type { LiveProcess } from './types.js'
+import type { ReviewedProcess } from './types.js'
 
-const live = (instance: string, labels = {}, state: LiveProcess['state'] = 'connected'): LiveProcess => ({
+const live = (instance: string, labels = {}, state: ReviewedProcess['state'] = 'connected'): ReviewedProcess => ({
   instance,
   labels: { cluster: 'push', role: 'room', instance, ...labels },
   state,
@@ -23,11 +23,11 @@ const options: PublishOptions = {
   gitCommit: '',
 }
 
-const review = (shop: Shop, files: Files, processes: LiveProcess[] = [], more: Partial<PublishOptions> = {}) =>
+const review = (shop: Shop, files: ShopFiles, processes: ReviewedProcess[] = [], more: Partial<PublishOptions> = {}) =>
   reviewPublish(viewOf(shop.member.store, 'default'), compiled(files), { ...options, ...more }, processes)
 
-const room = (max: number): Files => ({ 'push/room.yaml': `max: ${max}\n` })
-const bj: Files = { 'push/room@zone=bj.yaml': 'max: 7\n' }
+const room = (max: number): ShopFiles => ({ 'push/room.yaml': `max: ${max}\n` })
+const bj: ShopFiles = { 'push/room@zone=bj.yaml': 'max: 7\n' }
 
 describe('a review', () => {
   test('tells each distinct value apart, and who gets it', async () => {
@@ -121,7 +121,7 @@ describe('a review', () => {
 })
 
 describe('a change set that was planned', () => {
-  const planned = (shop: Shop, files: Files) =>
+  const planned = (shop: Shop, files: ShopFiles) =>
     review(shop, files).configs.map(({ name, fromRevision, digest }) => ({ name, fromRevision, digest }))
 
   test('happens as long as nothing that the plan showed has moved', async () => {
@@ -132,7 +132,7 @@ describe('a change set that was planned', () => {
     expect(await shop.publish(room(2), { planned: plan })).toMatchObject({ changed: true })
   })
 
-  test.each<[string, (shop: Shop) => Promise<unknown>, Files, RegExp]>([
+  test.each<[string, (shop: Shop) => Promise<unknown>, ShopFiles, RegExp]>([
     ['the config was changed', (shop) => shop.publish(room(9)), room(2), /push\/room was r\d+ and is r\d+ now/],
     ['it was published already', (shop) => shop.publish(room(2)), room(2), /push\/room was r\d+ and is r\d+ now/],
     ['the files are others', async () => {}, room(3), /push\/room would get another value than planned/],

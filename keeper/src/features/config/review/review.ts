@@ -11,7 +11,7 @@ import { staleness } from '../plan/staleness.js'
 import { plannedWatch } from '../plan/watch.js'
 import type { ChangeSetPlan, PlannedName, PublishOptions, PublishView } from '../types.js'
 import { reviewConfig } from './review-config.js'
-import type { LiveProcess, Review } from './types.js'
+import type { Review, ReviewedProcess } from './types.js'
 
 export interface ReviewOptions {
   /** The plan that was shown earlier. The review reports E_MOVED if the live configs have changed since. */
@@ -19,7 +19,7 @@ export interface ReviewOptions {
   /** Compares with all live configs, not with the source's last publish. Ignores configs that the files lack. */
   readonly againstLive?: boolean
   /** Gives the name under which the client may see a process. Default: its instance. */
-  readonly nameOf?: (labels: LiveProcess['labels']) => string
+  readonly nameOf?: (labels: ReviewedProcess['labels']) => string
   /** The config whose outcomes are all listed, beyond `limits.planOutcomesMax`. */
   readonly wholeOf?: string
 }
@@ -35,7 +35,7 @@ export function reviewPublish(
   stored: PublishView,
   output: CompileOutput,
   options: PublishOptions,
-  processes: readonly LiveProcess[],
+  processes: readonly ReviewedProcess[],
   { planned, againstLive = false, nameOf = ({ instance = '' }) => instance, wholeOf }: ReviewOptions = {},
 ): Review {
   const view = { ...stored, processes: () => processes.map(({ labels }) => labels) }
@@ -79,15 +79,15 @@ function reviewDrafts(
   view: PublishView,
   plan: ChangeSetPlan,
   output: Pick<CompileOutput, 'blobs'>,
-  processes: readonly LiveProcess[],
-  nameOf: (labels: LiveProcess['labels']) => string,
+  processes: readonly ReviewedProcess[],
+  nameOf: (labels: ReviewedProcess['labels']) => string,
   wholeOf: string | undefined,
 ): Omit<Review, 'blobs' | 'refusals' | 'operations' | 'holds' | 'files' | 'guards' | 'rollouts'> {
   const { touches } = plan
   const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
   const index = new ProcessIndex(sessions)
   const byLabels = new Map(sessions.map((process) => [process.labels, process]))
-  const processOf = ({ labels }: Subject): LiveProcess =>
+  const processOf = ({ labels }: Subject): ReviewedProcess =>
     byLabels.get(labels) ?? { instance: nameOf(labels), labels, state: 'connected' }
   const configs = plan.drafts.map((draft) => {
     const { record, before } = draft

@@ -9,7 +9,7 @@ import type { Operation } from '../../../store/types.js'
 import type { FilesState, HeldName, PathDelta, PlannedName, PublishResult } from '../types.js'
 
 /** A process and the state of its stream. One without a session counts as `connected`. */
-export interface LiveProcess {
+export interface ReviewedProcess {
   readonly instance: string
   /** All labels, including cluster, role and instance. */
   readonly labels: Readonly<Record<string, string>>
@@ -26,7 +26,7 @@ export interface ValuePair {
 }
 
 /** One distinct transition from an old value to a new one, and the processes that make it. */
-export interface Outcome {
+export interface ValueTransition {
   /** The overlay files that apply after the change. `overlaysBefore` lists those that applied before it. */
   readonly overlays: readonly string[]
   readonly overlaysBefore: readonly string[]
@@ -56,7 +56,7 @@ export interface ReviewedConfig extends PlannedName {
    * The base value's outcome comes first, then outcomes that reach processes, then the rest. The list is cut at
    * `limits.planOutcomesMax`; `outcomesTotal` counts all outcomes.
    */
-  readonly outcomes: readonly Outcome[]
+  readonly outcomes: readonly ValueTransition[]
   readonly outcomesTotal: number
   /** The values whose type changes. Empty if the config has a schema. */
   readonly types: readonly (TypeChange & { readonly overlays: readonly string[] })[]

@@ -1,10 +1,8 @@
 /** Chooses the old and new values that a diff of a config with overlays compares. */
 
-import { variantFor } from '../../../model/audience.js'
+import { type Labels, variantFor } from '../../../model/audience.js'
 import type { ConfigOverlay, ConfigRecord, Selector } from '../../../model/records/config.js'
 import type { ValuePair } from './types.js'
-
-export type Labels = Readonly<Record<string, string>>
 
 /** Builds labels that match the selector, from the first allowed value of each label. */
 const firstOf = ({ labels }: Selector): Record<string, string> =>

@@ -1,5 +1,5 @@
 import { getOrInsert } from '../../../base/maps.js'
-import type { LabelledReading, Reading } from '../../../http/metrics.js'
+import type { LabelledReading, ScrapedMetric } from '../../../http/metrics.js'
 import { readRecords } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { LedgerEntry } from '../../../session/types.js'
@@ -11,7 +11,7 @@ export interface ChangeMetricsOptions extends Pick<ConfigContext, 'member' | 'pu
 }
 
 /** The metrics of configs and their processes. */
-export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions): (Reading | LabelledReading)[] {
+export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions): (ScrapedMetric | LabelledReading)[] {
   const { store } = member
   return [
     {

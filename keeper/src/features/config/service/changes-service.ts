@@ -22,7 +22,7 @@ import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
 import { requireChangeSet, requireNoNewerSecret, visibleTo } from './permitted.js'
 import { plan } from './plan.js'
-import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { affectedLimit, type ChangeRequester, requesterOf, spreadOf } from './publish-request.js'
 
 /** keeper.v1.Changes: plan, follow, undo, diff, explain and edit. */
 export function changesService(context: ConfigContext, calls: Calls): ChangesHandlers {
@@ -161,7 +161,7 @@ async function requireMeant(
 }
 
 /** Returns a function that limits how many calls run at once. It rejects with E_TOO_MANY above `max`. */
-function atMost(max: number): (caller: Requester, run: () => Promise<void>) => Promise<void> {
+function atMost(max: number): (caller: ChangeRequester, run: () => Promise<void>) => Promise<void> {
   const running = new Shares()
   const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being planned already`)
   return ({ principal }, run) => running.run(principal, max, tooMany, run)

@@ -9,7 +9,7 @@ import type {
   HistoryResponse,
   RollbackRequest__Output,
 } from '@keeper/proto'
-import { Changes } from '../../../base/change-flag.js'
+import { ChangeFlag } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
@@ -36,7 +36,7 @@ import type { ConfigDelta } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerView } from './ledger-view.js'
-import { type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { type ChangeRequester, requesterOf, spreadOf } from './publish-request.js'
 import { secretHistory } from './secret-history.js'
 import { differFor } from './wire-difference.js'
 
@@ -89,7 +89,11 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
 }
 
 /** Throws E_INVALID_ARGUMENT. */
-export function rollbackFromWire({ compiler }: ConfigContext, request: RollbackRequest__Output, caller: Requester) {
+export function rollbackFromWire(
+  { compiler }: ConfigContext,
+  request: RollbackRequest__Output,
+  caller: ChangeRequester,
+) {
   const { name, namespace, author, reason, stepsBack } = request
   const toRevision = uint('to_revision', request.toRevision)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
@@ -110,7 +114,7 @@ async function list(
   context: ConfigContext,
   namespace: string,
   prefix: string,
-  { rights }: Requester,
+  { rights }: ChangeRequester,
 ): Promise<ConfigSummary[]> {
   const { store } = context.member
   const { rows } = await context.push.cluster.query({ namespace })
@@ -239,7 +243,7 @@ async function watchConfig(
   const namespace = request.namespace || DEFAULT_NAMESPACE
   await member.linearizableRead({ signal })
   const viewer = viewerOf(member.store, rights, namespace, request.asInstance, request.asLabels)
-  const changes = new Changes(signal)
+  const changes = new ChangeFlag(signal)
   const stop = watchEffective(context, namespace, request.name, () => changes.note())
   signal.addEventListener('abort', stop, { once: true })
   const which = { namespace, name: request.name, revision: 0, stepsBack: 0 }

@@ -29,7 +29,7 @@ import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDeltas, wireResult } from './apply.js'
 import { requireChangeSet, visibleTo } from './permitted.js'
-import { type Requester, requesterOf } from './publish-request.js'
+import { type ChangeRequester, requesterOf } from './publish-request.js'
 import { wireSecretChange } from './secret-history.js'
 import { differFor } from './wire-difference.js'
 import { wireTouches } from './wire-touches.js'
@@ -81,7 +81,11 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
 }
 
 /** Rejects with E_PERMISSION and E_INVALID_ARGUMENT. */
-async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output, caller: Requester): Promise<void> {
+async function approveAhead(
+  context: ConfigContext,
+  wire: VerdictRequest__Output,
+  caller: ChangeRequester,
+): Promise<void> {
   const { filesDigest, names } = wire
   const id = checkedWaveId(wire.id)
   const request = decisionRequestOf(wire, caller)
@@ -97,7 +101,10 @@ async function approveAhead(context: ConfigContext, wire: VerdictRequest__Output
   })
 }
 
-const decisionRequestOf = ({ namespace, id, author, reason, stop }: VerdictRequest__Output, caller: Requester) => ({
+const decisionRequestOf = (
+  { namespace, id, author, reason, stop }: VerdictRequest__Output,
+  caller: ChangeRequester,
+) => ({
   namespace,
   id,
   stop,

@@ -3,7 +3,7 @@
 import type { ConfigView } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
-import { inAudience, variantFor } from '../../../model/audience.js'
+import { inAudience, type Labels, variantFor } from '../../../model/audience.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf } from '../../../model/process.js'
 import { readInstances, readRecord } from '../../../model/read.js'
@@ -14,8 +14,6 @@ import { desiredConfig, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
-
-export type Labels = Readonly<Record<string, string>>
 
 /** The labels of the process; undefined for the base value. */
 export type Viewer = Labels | undefined

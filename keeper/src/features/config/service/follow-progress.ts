@@ -21,7 +21,7 @@ export interface Goal extends Followed {
   readonly count: number
 }
 
-export interface Progress extends Pick<LedgerSummary, 'missing' | 'refusedOutside' | 'unreachable' | 'joining'> {
+export interface FollowProgress extends Pick<LedgerSummary, 'missing' | 'refusedOutside' | 'unreachable' | 'joining'> {
   /** The state of each process that is not skipped. */
   readonly processes: readonly (LedgerStatus | 'unhealthy')[]
   /** The processes that are skipped, or that do not count as applied because of their health. */
@@ -54,8 +54,8 @@ export function progressOf(
   wanted: Goal,
   ledger: LedgerSummary,
   assessed: ReadonlyMap<string, Settled> = new Map(),
-): Progress {
-  const all = new Map<string, Progress['processes'][number]>(ledger.worst)
+): FollowProgress {
+  const all = new Map<string, FollowProgress['processes'][number]>(ledger.worst)
   const unsettled: [string, Settled][] = []
   for (const [path, one] of assessed) {
     const status = all.get(path) ?? 'applied'
@@ -109,7 +109,7 @@ export function progressOf(
 }
 
 /** The roles that have a process in the state `unknown` and no counted process. Without any such, all skipped roles. */
-function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<string, unknown>): string[] {
+function rolesUnknown(unsettled: FollowProgress['unsettled'], counted: ReadonlyMap<string, unknown>): string[] {
   const isMissed = ({ state, sight }: Settled): boolean =>
     state === 'unknown' || (counted.size === 0 && !sight.process.placement?.job)
   const roles = new Set(unsettled.flatMap(([path, one]) => (isMissed(one) ? [roleOf(path)] : [])))
@@ -123,9 +123,9 @@ function rolesUnknown(unsettled: Progress['unsettled'], counted: ReadonlyMap<str
  */
 function reachOf(
   { share, count }: Goal,
-  processes: Progress['processes'],
+  processes: FollowProgress['processes'],
   joining: number,
-): Pick<Progress, 'enough' | 'cannotSucceed'> {
+): Pick<FollowProgress, 'enough' | 'cannotSucceed'> {
   const applied = processes.filter((status) => status === 'applied').length
   const refused = processes.filter((status) => isRefusal(status) || status === 'unhealthy').length
   const isLeftToOperator =

@@ -2,7 +2,7 @@
 
 import type { Told } from '../../../model/verdict/examination.js'
 import { isMajority } from '../../../model/verdict/goal.js'
-import type { Goal, Progress } from './follow-progress.js'
+import type { FollowProgress, Goal } from './follow-progress.js'
 import { isRefusal } from './followed-ledger.js'
 import type { Hearing, SettlingProcesses } from './settling.js'
 
@@ -23,10 +23,10 @@ const unwatched: Told = {
 
 /** Lets the stored verdict decide, so that no wait says anything else. `before` is the previous view. */
 export function withVerdict(
-  seen: Progress,
-  before: Progress | undefined,
+  seen: FollowProgress,
+  before: FollowProgress | undefined,
   { goal, settling, hearing, isOneView }: Judging,
-): Progress {
+): FollowProgress {
   const isPartial = goal.count > 0 || goal.share < 1
   const stored = settling.verdict(hearing, isPartial && seen.enough && !isMajority(goal))
   // A change set from before the upgrade has no record, so its counts decide.
@@ -57,13 +57,13 @@ export function withVerdict(
 }
 
 /** The failure of a process that was sick before takes nothing back. */
-function hasRefusal({ processes, refusedOutside }: Progress, { leader }: Hearing): boolean {
+function hasRefusal({ processes, refusedOutside }: FollowProgress, { leader }: Hearing): boolean {
   const sick = new Set(Object.values(leader.watches).flatMap((one) => one?.sick ?? []))
   return processes.some(isRefusal) || refusedOutside.some((path) => !sick.has(path))
 }
 
 /** No watch sees the nodes of the ZooKeeper bridge. */
-function withBridge(verdict: Told, { unbridged }: Progress): Told {
+function withBridge(verdict: Told, { unbridged }: FollowProgress): Told {
   const node = unbridged.find(({ failed }) => failed) ?? unbridged[0]
   if (!node) return verdict
   const reason = `ZooKeeper's clients lack ${node.name}`
@@ -72,8 +72,8 @@ function withBridge(verdict: Told, { unbridged }: Progress): Told {
 }
 
 /** The counts of a change that has gone back. `isLate`: the ledger knows nothing of it any more. */
-function withoutChange(seen: Progress, { cause }: Told, isLate: boolean): Progress {
-  const unsettled = seen.unsettled.flatMap(([path, one]): Progress['unsettled'] =>
+function withoutChange(seen: FollowProgress, { cause }: Told, isLate: boolean): FollowProgress {
+  const unsettled = seen.unsettled.flatMap(([path, one]): FollowProgress['unsettled'] =>
     one.is === 'coming' ? [] : [[path, one.is === 'failing' ? { ...one, is: 'broken' } : one]],
   )
   const processes = seen.processes.map((status) => (status === 'applied' ? 'not yet' : status))

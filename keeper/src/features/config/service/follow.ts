@@ -1,7 +1,7 @@
 /** Changes.Follow: reports a change set's progress until enough processes have applied it, or too many refused it. */
 
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
-import { Changes } from '../../../base/change-flag.js'
+import { ChangeFlag } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
@@ -12,7 +12,7 @@ import type { Settled } from '../../../model/verdict/settled.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { LedgerStatus } from '../../../session/ledger-status.js'
 import type { ConfigContext } from '../context.js'
-import { type Goal, type Progress, progressOf } from './follow-progress.js'
+import { type FollowProgress, type Goal, progressOf } from './follow-progress.js'
 import { withVerdict } from './follow-verdict.js'
 import { type Row, readLedger } from './followed-ledger.js'
 import { rowOf } from './ledger-view.js'
@@ -29,8 +29,8 @@ export async function followChange(
   await awaitRevision(context, wanted.revision, signal)
   const { clock, member } = context
   const ended = new AbortController()
-  const changes = new Changes(ended.signal)
-  let before: Progress | undefined
+  const changes = new ChangeFlag(ended.signal)
+  let before: FollowProgress | undefined
   const wake = (): void => changes.note()
   // Only the default namespace has roles.
   const settling =
@@ -42,14 +42,14 @@ export async function followChange(
   const mayLack = wanted.count > 0 || wanted.share < 1 ? limits.waitOpenPushes : 0
   const pushMs = countRecords(member.store, wanted.namespace, 'instance') * limits.waitPushPerProcessMs
   const isOneView = typeof request.watchMs === 'number'
-  const isOver = ({ enough, cannotSucceed }: Progress): boolean =>
+  const isOver = ({ enough, cannotSucceed }: FollowProgress): boolean =>
     ended.signal.aborted || enough || cannotSucceed || isOneView
   try {
     for (;;) {
       const leftMs = isOneView ? 0 : Math.max(0, endsAt - clock.monotonic())
       const holdMs = Math.min(leftMs, Math.max(limits.waitHealthMs, before ? 0 : pushMs))
       const ledger = await readLedger(context, wanted, { holdMs, mayLack })
-      const progressBy = (hearing: Hearing | undefined): Progress => {
+      const progressBy = (hearing: Hearing | undefined): FollowProgress => {
         const counted = progressOf(context, wanted, ledger, hearing?.settled)
         return settling && hearing
           ? withVerdict(counted, before, { goal: wanted, settling, hearing, isOneView })
@@ -111,7 +111,7 @@ async function awaitRevision({ member }: ConfigContext, revision: number, signal
 
 function wireView(
   context: ConfigContext,
-  { processes, taken, missing, unreachable, joining, enough, unbridged }: Progress,
+  { processes, taken, missing, unreachable, joining, enough, unbridged }: FollowProgress,
   ended: boolean,
 ): FollowView {
   const count = (status: LedgerStatus) => processes.filter((one) => one === status).length
@@ -142,13 +142,13 @@ const takesTime = ({ is, sight: { process } }: Settled): boolean =>
   process.placement !== undefined || !process.live || is !== 'coming'
 
 function wireSettling(
-  { unsettled, unknownRoles, unchecked, idleMetrics, awaitsVerdict }: Progress,
+  { unsettled, unknownRoles, unchecked, idleMetrics, awaitsVerdict }: FollowProgress,
   ended: boolean,
 ): Settling {
-  const inState = (...states: Settled['is'][]): Progress['unsettled'] =>
+  const inState = (...states: Settled['is'][]): FollowProgress['unsettled'] =>
     unsettled.filter(([, one]) => states.includes(one.is))
   const [broken, coming, skipped] = [inState('broken'), inState('failing', 'coming', 'unproven'), inState('skipped')]
-  const wire = (some: Progress['unsettled'], max: number): UnsettledProcess[] =>
+  const wire = (some: FollowProgress['unsettled'], max: number): UnsettledProcess[] =>
     some.slice(0, max).map(([path, { state, reason, wasSick }]) => ({
       role: roleOf(path),
       instance: instanceOf(path),

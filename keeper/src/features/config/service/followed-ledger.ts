@@ -1,7 +1,7 @@
 /** What the ledger says of each process about a followed change. */
 
 import { getOrInsert } from '../../../base/maps.js'
-import { hashFor, inAudience, matches, variantFor } from '../../../model/audience.js'
+import { hashFor, inAudience, type Labels, matches, variantFor } from '../../../model/audience.js'
 import { pathOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -14,9 +14,7 @@ import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import type { Arrived, WaitQuery } from '../ledger/arrivals.js'
 import { changedSecretTest } from './secret-history.js'
-import { type Followed, type Reader, type Readers, readsNone } from './settling.js'
-
-type Labels = Readonly<Record<string, string>>
+import { type Followed, type LedgerReader, type LedgerReaders, readsNone } from './settling.js'
 
 export interface Row {
   readonly entry: LedgerEntry
@@ -29,7 +27,7 @@ export interface LedgerSummary {
   readonly worst: ReadonlyMap<string, LedgerStatus>
   /** By process path: its least confirmed delivery of a rendered file, `written` or `signalled`. */
   readonly weakest: ReadonlyMap<string, Taken>
-  readonly readers: Readers
+  readonly readers: LedgerReaders
   readonly missing: readonly Row[]
   /** The paths of the processes outside the selector that have refused the change, or failed on it. */
   readonly refusedOutside: readonly string[]
@@ -97,8 +95,8 @@ export async function readLedger(
   return { worst, weakest, readers, missing, refusedOutside, unreachable, joining }
 }
 
-function readersIn(arrived: readonly Arrived[]): Map<string, Reader> {
-  const readers = new Map<string, Reader>()
+function readersIn(arrived: readonly Arrived[]): Map<string, LedgerReader> {
+  const readers = new Map<string, LedgerReader>()
   for (const { role, isChanged, instances, appliedMs } of arrived) {
     const delivery = isChanged ? hasChange : readsNone
     instances.forEach((instance, at) => void readers.set(`${role}/${instance}`, { delivery, appliedMs: appliedMs[at] }))

@@ -1,5 +1,5 @@
 import type { AckState, LedgerRow, LedgerView } from '@keeper/proto'
-import { Changes } from '../../../base/change-flag.js'
+import { ChangeFlag } from '../../../base/change-flag.js'
 import type { Gathered } from '../../../runtime/cluster-rows.js'
 import { type LedgerStatus, ledgerStatusOf } from '../../../session/ledger-status.js'
 import type { LedgerEntry } from '../../../session/types.js'
@@ -22,8 +22,8 @@ export function ledgerChanges(
   context: ConfigContext,
   names: readonly string[] | undefined,
   signal: AbortSignal,
-): Changes {
-  const changes = new Changes(signal)
+): ChangeFlag {
+  const changes = new ChangeFlag(signal)
   context.push.cluster.watch(names, signal, () => changes.note())
   return changes
 }

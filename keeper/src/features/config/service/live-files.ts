@@ -29,7 +29,7 @@ import type { PublishView } from '../types.js'
 import { refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
-import { affectedLimit, type Requester, requesterOf, spreadOf } from './publish-request.js'
+import { affectedLimit, type ChangeRequester, requesterOf, spreadOf } from './publish-request.js'
 import { gather } from './tree-gatherer.js'
 import { differFor } from './wire-difference.js'
 
@@ -153,7 +153,7 @@ export async function edit(
   }
 }
 
-const editOf = (header: EditHeader__Output, caller: Requester) => ({
+const editOf = (header: EditHeader__Output, caller: ChangeRequester) => ({
   namespace: header.namespace,
   name: header.name,
   baseRevision: uint('base_revision', header.baseRevision),

@@ -26,7 +26,7 @@ import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
-import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
+import type { Review, ReviewedConfig, ReviewedProcess, ValueTransition } from '../review/types.js'
 import type { PublishView } from '../types.js'
 import { wireDiagnostics, wirePath } from './apply.js'
 import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
@@ -70,7 +70,7 @@ export async function plan(
     wallMs,
     neverGoesBack: context.publisher.neverTakesBack,
   }
-  const nameOf = (labels: LiveProcess['labels']): string => nameFor(rights, labels)
+  const nameOf = (labels: ReviewedProcess['labels']): string => nameFor(rights, labels)
   const named = processes.map((one) => ({ ...one, instance: nameOf(one.labels) }))
   const review = await hidingSecrets({ rights, permission: 'publish' }, () =>
     reviewPublish(view, output, options, named, {
@@ -123,18 +123,18 @@ function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string |
 }
 
 /** Hides the instance name of a process for which the client has no permission. The process is still counted. */
-const nameFor = (rights: Rights, { cluster, role, instance = '' }: LiveProcess['labels']): string =>
+const nameFor = (rights: Rights, { cluster, role, instance = '' }: ReviewedProcess['labels']): string =>
   maySee(rights, `${cluster}/${role}/${instance}`) ? instance : '(hidden)'
 
 /** The live processes of a namespace, gathered from all members. */
 export async function liveProcesses(
   { hub }: ConfigContext,
   namespace: string,
-): Promise<{ processes: LiveProcess[]; unreachable: string[] }> {
+): Promise<{ processes: ReviewedProcess[]; unreachable: string[] }> {
   const { rows, unreachable } = await hub.clusterInstances()
   const silent = new Set(unreachable)
   const inNamespace = rows.filter((row) => row.namespace === namespace)
-  const processes = inNamespace.map(({ identity, connected, member }): LiveProcess => {
+  const processes = inNamespace.map(({ identity, connected, member }): ReviewedProcess => {
     const { cluster, role, instance, labels } = identity
     const state = silent.has(member) ? 'unknown' : connected ? 'connected' : 'away'
     return { instance, labels: { ...labels, cluster, role, instance }, state }
@@ -176,7 +176,7 @@ export const wireConfig = (config: ReviewedConfig, diffs: ReviewedDiffs | undefi
   types: config.types.map((type) => ({ ...type, overlays: [...type.overlays] })),
 })
 
-const wireOutcome = ({ compared: _, ...outcome }: Outcome): PlannedOutcome => ({
+const wireOutcome = ({ compared: _, ...outcome }: ValueTransition): PlannedOutcome => ({
   ...outcome,
   overlays: [...outcome.overlays],
   overlaysBefore: [...outcome.overlaysBefore],

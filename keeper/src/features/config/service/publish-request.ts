@@ -13,17 +13,21 @@ import { checkoutOf } from './wire-checkout.js'
 const DEFAULT_SOURCE = 'cli'
 
 /** The client's identity, rights and request id. */
-export type Requester = Pick<Caller, 'principal' | 'request' | 'rights'>
+export type ChangeRequester = Pick<Caller, 'principal' | 'request' | 'rights'>
 
 /** Copies these fields from a caller, without the call's abort signal. */
-export const requesterOf = ({ principal, request, rights }: Requester): Requester => ({
+export const requesterOf = ({ principal, request, rights }: ChangeRequester): ChangeRequester => ({
   principal,
   rights,
   ...(request && { request }),
 })
 
 /** The publish request for an apply's header. Throws E_INVALID_ARGUMENT. */
-export function publishRequest(header: ApplyHeader__Output, output: CompileOutput, caller: Requester): PublishRequest {
+export function publishRequest(
+  header: ApplyHeader__Output,
+  output: CompileOutput,
+  caller: ChangeRequester,
+): PublishRequest {
   return {
     namespace: header.namespace || DEFAULT_NAMESPACE,
     source: header.source || DEFAULT_SOURCE,
@@ -49,7 +53,11 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
 }
 
 /** Throws E_PERMISSION unless the client may send these configs as this source. The plan checks the changes. */
-export function requireDirectory({ rights }: Requester, header: ApplyHeader__Output, { configs }: CompileOutput): void {
+export function requireDirectory(
+  { rights }: ChangeRequester,
+  header: ApplyHeader__Output,
+  { configs }: CompileOutput,
+): void {
   const { takeover, dryRun } = header
   const names = configs.map(({ name }) => name)
   // Settings and `_shared/` files are left out, because their names in the store depend on the source.

@@ -18,7 +18,7 @@ import { Concerned } from '../../../model/verdict/concerned.js'
 import { type Told, worseOf } from '../../../model/verdict/examination.js'
 import { OldProblems } from '../../../model/verdict/harm.js'
 import { type LookTerms, lookAt, type Scene, type Sight } from '../../../model/verdict/look.js'
-import { type Settled, type Standing, settledOf } from '../../../model/verdict/settled.js'
+import { type FaultStanding, type Settled, settledOf } from '../../../model/verdict/settled.js'
 import { judgedRevisionOf, readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import {
   type LeaderProgress,
@@ -41,11 +41,11 @@ export interface Followed {
 }
 
 /** What the ledger says of a process. `appliedMs` is undefined for a reader by HTTP. */
-export interface Reader {
+export interface LedgerReader {
   readonly delivery: Delivery
   readonly appliedMs: number | undefined
 }
-export type Readers = ReadonlyMap<string, Reader>
+export type LedgerReaders = ReadonlyMap<string, LedgerReader>
 
 /** One look at the processes. */
 export interface Hearing {
@@ -129,7 +129,7 @@ export class SettlingProcesses {
     return others.reduce(worseOf, first)
   }
 
-  async hear(readers: Readers): Promise<Hearing> {
+  async hear(readers: LedgerReaders): Promise<Hearing> {
     const { member, clock, quorum, progressAtLeader } = this.#context
     const { store } = member
     const { names, revision } = this.#followed
@@ -157,7 +157,7 @@ export class SettlingProcesses {
     for (const [role, some] of paths) {
       const reslotting = new Map(this.#concerned.hasFileOf(role) ? readPendingForSlots(store, role) : [])
       const look = this.#lookerAt(scene, role)
-      const settle = (path: string, reader: Reader | undefined): Settled => {
+      const settle = (path: string, reader: LedgerReader | undefined): Settled => {
         const own = { appliedMs: reader?.appliedMs ?? 0, reslots: reslotting.get(path) }
         return settledOf(look(path, reader), { ...wait, ...own, standing: standingOf(path) })
       }
@@ -187,7 +187,7 @@ export class SettlingProcesses {
 
   /** `notes` has the paths of which the verdict says something of their own. */
   #standings(known: Pick<Hearing, 'revisions' | 'leader'>): {
-    readonly standingOf: (path: string) => Standing
+    readonly standingOf: (path: string) => FaultStanding
     readonly notes: ReadonlySet<string>
   } {
     const { store } = this.#context.member
@@ -203,7 +203,7 @@ export class SettlingProcesses {
     ])
     const failing = new Set(watches.flatMap((one) => one.failing))
     const gone = new Set(watches.flatMap((one) => one.gone))
-    const standingOf = (path: string): Standing => {
+    const standingOf = (path: string): FaultStanding => {
       if (sick.has(path)) return 'sick'
       if (is === 'good' || gone.has(path)) return 'gone'
       if (is !== 'pending') return 'blamed'
@@ -213,7 +213,7 @@ export class SettlingProcesses {
   }
 
   /** Also counts the instances that a changed role file asks for, and those that are down or have ended. */
-  #count(readers: Readers): void {
+  #count(readers: LedgerReaders): void {
     const { member, quorum } = this.#context
     const { store } = member
     const concerned = this.#concerned
@@ -238,7 +238,7 @@ export class SettlingProcesses {
       if (isForAll || matches(selector, concerned.labelsOf(path))) this.#counted.add(path)
   }
 
-  #lookerAt(scene: Scene, role: string): (path: string, reader: Reader | undefined) => Sight {
+  #lookerAt(scene: Scene, role: string): (path: string, reader: LedgerReader | undefined) => Sight {
     const { store, statuses } = scene
     const { revision } = this.#followed
     const rollout = rolloutAt(store, revision)

@@ -6,7 +6,7 @@ import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import { digestOf } from '../records/digest.js'
 import type { ConfigStatus } from '../types.js'
-import type { SourceState } from '../watched-directory/types.js'
+import type { DirectoryState } from '../watched-directory/types.js'
 
 /** The config part of `keeper status`. */
 export function configStatus(
@@ -80,7 +80,7 @@ function publishedStatus(source: string, record: SourceRecord | undefined) {
   }
 }
 
-const watchStatus = (state: SourceState | undefined) => ({
+const watchStatus = (state: DirectoryState | undefined) => ({
   directory: state?.directory ?? '',
   lastError: state?.lastError ?? '',
   lastErrorCode: state?.lastErrorCode ?? '',

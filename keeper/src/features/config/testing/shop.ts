@@ -13,13 +13,13 @@ import { Publisher } from '../publish/publisher.js'
 import type { PublishRequest } from '../requests.js'
 import type { PublishResult } from '../types.js'
 
-export type Files = Readonly<Record<string, string>>
+export type ShopFiles = Readonly<Record<string, string>>
 
 export interface Shop {
   readonly log: SharedLog
   readonly member: LogMember
   readonly publisher: Publisher
-  publish(files: Files, request?: Partial<PublishRequest>): Promise<PublishResult>
+  publish(files: ShopFiles, request?: Partial<PublishRequest>): Promise<PublishResult>
   /** Writes the record of a live process. */
   enter(cluster: string, role: string, instance: string, labels?: Record<string, string>): void
   /** Writes a history record for the config at that revision. */
@@ -28,7 +28,7 @@ export interface Shop {
   value(name: string): unknown
 }
 
-export const compiled = (files: Files) => compileTree(tree(files))
+export const compiled = (files: ShopFiles) => compileTree(tree(files))
 
 export function makeShop(): Shop {
   const log = new SharedLog(systemClock, ['n1'])

@@ -12,7 +12,7 @@ import type { PublishRequest } from '../requests.js'
 import type { AffectedLimit } from '../types.js'
 import type { LeaseCondition, PublisherLease } from './publisher-lease.js'
 import { SourceReport } from './source-report.js'
-import type { SourceOutcome, SourceState } from './types.js'
+import type { DirectoryState, SourceOutcome } from './types.js'
 
 /** The signature of `watchTree`. */
 export type WatchTree = (directory: string, options: WatchOptions) => Pick<TreeWatch, 'close' | 'flush'>
@@ -107,7 +107,7 @@ export class DirectorySource {
     await this.#lease?.close()
   }
 
-  state(): SourceState {
+  state(): DirectoryState {
     const { source, directory } = this.#options
     return { source, directory, namespace: DEFAULT_NAMESPACE, ...this.#report.state() }
   }

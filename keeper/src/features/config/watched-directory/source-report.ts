@@ -2,7 +2,7 @@ import type { KeeperError } from '../../../base/errors.js'
 import type { Logger } from '../../../base/logger.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import type { HeldName } from '../types.js'
-import type { SourceOutcome, SourceState } from './types.js'
+import type { DirectoryState, SourceOutcome } from './types.js'
 
 export interface SourceReportOptions {
   readonly source: string
@@ -26,7 +26,7 @@ export class SourceReport {
     this.#options = options
   }
 
-  state(): Omit<SourceState, 'source' | 'directory' | 'namespace'> {
+  state(): Omit<DirectoryState, 'source' | 'directory' | 'namespace'> {
     return {
       lastError: this.#error?.message ?? '',
       lastErrorCode: this.#error?.code ?? '',

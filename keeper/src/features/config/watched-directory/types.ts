@@ -18,7 +18,7 @@ export type SourceOutcome =
   /** Nothing was published; the last good configs stay. */
   | { readonly kind: 'refused'; readonly error: KeeperError; readonly diagnostics: readonly Diagnostic[] }
 
-export interface SourceState {
+export interface DirectoryState {
   readonly source: string
   readonly directory: string
   readonly namespace: string

@@ -10,7 +10,7 @@ import type { Actor } from '../../../runtime/transact.js'
 import type { LocalSessions } from '../../../session/stream/session.js'
 import { ArgumentCheck } from './argument-check.js'
 import { CommandDelivery } from './delivery.js'
-import type { Answers, Delivery, Progress } from './messages.js'
+import type { Answers, DeliveredCommand, ProcessProgress } from './messages.js'
 import { CommandRunner } from './runner.js'
 
 /** The components that run commands, wired together. */
@@ -18,7 +18,7 @@ export interface Commands {
   readonly delivery: CommandDelivery
   readonly controllers: readonly Controller[]
   /** The progress of the processes that run a command; empty if the leader does not answer. */
-  progressOf(id: string): Promise<readonly Progress[]>
+  progressOf(id: string): Promise<readonly ProcessProgress[]>
   /** The commands that the processes of a target serve; of all processes for ''. */
   servedCommands(target: string): Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   close(): Promise<void>
@@ -32,7 +32,7 @@ export function connectCommands(actor: Actor, sessions: LocalSessions): Commands
     check,
     sendToLeader: (all) => answers.leader(all, limits.ledgerAskMs),
   })
-  const deliver = new MemberCall(member, 'control.deliver', (one: Delivery) => delivery.deliver(one))
+  const deliver = new MemberCall(member, 'control.deliver', (one: DeliveredCommand) => delivery.deliver(one))
   const runner = new Leading(
     'commands',
     ['command'],

@@ -6,7 +6,7 @@ import type { AnswerEntry, AnswerState } from '../../../model/records/control.js
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { LocalSessions, Session } from '../../../session/stream/session.js'
 import type { ArgumentCheck } from './argument-check.js'
-import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
+import { type Answers, type DeliveredCommand, inBatches, type ProcessProgress } from './messages.js'
 
 export interface DeliveryOptions {
   readonly sessions: LocalSessions
@@ -15,7 +15,7 @@ export interface DeliveryOptions {
 }
 
 /** The id on the wire. It includes the attempt, so that a process treats a new attempt as a new command. */
-const wireId = ({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>): string => `${id}/${attempt}`
+const wireId = ({ id, attempt }: Pick<DeliveredCommand, 'id' | 'attempt'>): string => `${id}/${attempt}`
 
 const stateOfAck: Readonly<Record<string, AnswerState>> = {
   ACK_STATE_APPLIED: 'done',
@@ -30,9 +30,9 @@ export class CommandDelivery implements Controller {
   readonly batchMs = limits.answerBatchMs
   readonly #options: DeliveryOptions
   /** The unanswered commands of each stream, by wire id. The leader resends them when the process reconnects. */
-  readonly #open = new WeakMap<Session, Map<string, Delivery>>()
+  readonly #open = new WeakMap<Session, Map<string, DeliveredCommand>>()
   /** Answers not yet sent to the leader, by the command's id on the wire. */
-  #unsent = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
+  #unsent = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: ProcessProgress[] }>()
   #wake = (): void => {}
 
   constructor(options: DeliveryOptions) {
@@ -45,7 +45,7 @@ export class CommandDelivery implements Controller {
   }
 
   /** Sends a command to its local targets. Returns the paths of the processes that cannot receive it yet. */
-  async deliver(delivery: Delivery): Promise<string[]> {
+  async deliver(delivery: DeliveredCommand): Promise<string[]> {
     const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {
       const session = this.#options.sessions.at(path)
@@ -73,7 +73,7 @@ export class CommandDelivery implements Controller {
     }
   }
 
-  async #begin(session: Session, delivery: Delivery): Promise<void> {
+  async #begin(session: Session, delivery: DeliveredCommand): Promise<void> {
     const { path, life } = session
     const id = wireId(delivery)
     const open = getOrInsert(this.#open, session, () => new Map())
@@ -87,18 +87,18 @@ export class CommandDelivery implements Controller {
     this.#send(session, delivery)
   }
 
-  #send(session: Session, { name, args, timeoutMs, cancel = false, ...delivery }: Delivery): void {
+  #send(session: Session, { name, args, timeoutMs, cancel = false, ...delivery }: DeliveredCommand): void {
     const payload = Buffer.from(encodeText(args))
     session.stream?.control({
       commands: { commands: [{ id: wireId(delivery), kind: name, payload, timeoutMs, cancel }] },
     })
   }
 
-  #queueAnswer(delivery: Delivery, answer: AnswerEntry): void {
+  #queueAnswer(delivery: DeliveredCommand, answer: AnswerEntry): void {
     this.#unsentOf(delivery).answers.push(answer)
   }
 
-  #unsentOf({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>) {
+  #unsentOf({ id, attempt }: Pick<DeliveredCommand, 'id' | 'attempt'>) {
     const key = wireId({ id, attempt })
     const known = this.#unsent.get(key)
     if (known) return known

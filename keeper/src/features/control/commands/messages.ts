@@ -5,13 +5,14 @@ import { batchesBySize } from '../../../base/lists.js'
 import type { AnswerEntry, CommandRecord } from '../../../model/records/control.js'
 
 /** A command that the leader sends to the member to which the target processes are connected. */
-export interface Delivery extends Pick<CommandRecord, 'id' | 'attempt' | 'name' | 'args' | 'timeoutMs' | 'targets'> {
+export interface DeliveredCommand
+  extends Pick<CommandRecord, 'id' | 'attempt' | 'name' | 'args' | 'timeoutMs' | 'targets'> {
   readonly cancel?: boolean
   /** Set only with `cancel`. True if the command has timed out, so the leader expects no answer. */
   readonly expired?: boolean
 }
 
-export interface Progress {
+export interface ProcessProgress {
   readonly path: string
   /** In thousandths. */
   readonly progress: number
@@ -23,7 +24,7 @@ export interface Answers {
   readonly id: string
   readonly attempt: number
   readonly answers: readonly AnswerEntry[]
-  readonly progress: readonly Progress[]
+  readonly progress: readonly ProcessProgress[]
 }
 
 /** Splits answers so that each batch fits one message, and one entry of the log. */

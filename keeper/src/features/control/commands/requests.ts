@@ -13,7 +13,7 @@ import { transact } from '../../../runtime/transact.js'
 import type { Caller } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
-import type { Progress } from './messages.js'
+import type { ProcessProgress } from './messages.js'
 
 export interface CommandRequest {
   /** The idempotency key: requests with the same id refer to the same command. */
@@ -109,7 +109,7 @@ export interface CommandUpdate {
   readonly record: CommandRecord
   /** The answers since the last update. */
   readonly answers: readonly AnswerEntry[]
-  readonly progress: readonly Progress[]
+  readonly progress: readonly ProcessProgress[]
 }
 
 /** Follows a command until it has ended. Rejects with the signal's reason. */
@@ -117,7 +117,7 @@ export async function* followCommand(
   actor: Actor,
   id: string,
   signal: AbortSignal,
-  progressOf: (id: string) => Promise<readonly Progress[]>,
+  progressOf: (id: string) => Promise<readonly ProcessProgress[]>,
 ): AsyncGenerator<CommandUpdate> {
   const { store } = actor.member
   const concerns = ({ path }: RecordChange): boolean => path === id || path.startsWith(`${id}/`)

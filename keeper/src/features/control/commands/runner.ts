@@ -10,12 +10,12 @@ import type { Reconciler, Scope } from '../../../runtime/controller.js'
 import { allSettled } from '../../../runtime/controller.js'
 import type { RecordChange } from '../../../runtime/record-watch.js'
 import type { Actor } from '../../../runtime/transact.js'
-import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
+import { type Answers, type DeliveredCommand, inBatches, type ProcessProgress } from './messages.js'
 import { readAnswers } from './requests.js'
 
 export interface RunnerOptions extends Actor {
   /** Delivers to the processes connected to a member. Returns the paths of those that cannot take it yet. */
-  readonly deliver: (member: number, delivery: Delivery) => Promise<readonly string[]>
+  readonly deliver: (member: number, delivery: DeliveredCommand) => Promise<readonly string[]>
 }
 
 const namespace = DEFAULT_NAMESPACE
@@ -35,7 +35,7 @@ interface Run {
   readonly isInherited: boolean
   readonly answered: Set<string>
   readonly asked: Map<string, InFlight>
-  readonly progress: Map<string, Progress>
+  readonly progress: Map<string, ProcessProgress>
   /** Answers that are not in the log yet. */
   readonly unwritten: AnswerEntry[]
 }
@@ -73,7 +73,7 @@ export class CommandRunner implements Reconciler {
   }
 
   /** The progress of the processes that are running the command. */
-  progressOf(id: string): Progress[] {
+  progressOf(id: string): ProcessProgress[] {
     return [...(this.#runs.get(id)?.progress.values() ?? [])]
   }
 
@@ -166,7 +166,7 @@ export class CommandRunner implements Reconciler {
       void this.#send(run, to, { id, attempt, name, args, timeoutMs, targets: some, cancel, expired })
   }
 
-  async #send(run: Run, to: number, delivery: Delivery): Promise<void> {
+  async #send(run: Run, to: number, delivery: DeliveredCommand): Promise<void> {
     const missed = await this.#options.deliver(to, delivery).catch(() => delivery.targets.map(({ path }) => path))
     // With `stream` at 0, the next `#checkTargets` sends the command again.
     for (const path of missed) {

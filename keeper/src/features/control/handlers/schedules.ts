@@ -1,18 +1,18 @@
 import { Cron } from 'croner'
 import { limits } from '../../../base/limits.js'
 
-export interface Schedule {
+export interface CronSchedule {
   readonly cron: string
   readonly timeZone: string
 }
 
-export const scheduleKey = ({ cron, timeZone }: Schedule): string => `${timeZone} ${cron}`
+export const scheduleKey = ({ cron, timeZone }: CronSchedule): string => `${timeZone} ${cron}`
 
-const open = ({ cron, timeZone }: Schedule): Cron =>
+const open = ({ cron, timeZone }: CronSchedule): Cron =>
   new Cron(cron, { paused: true, mode: '5-part', timezone: timeZone || 'UTC' })
 
 /** The validation error of a schedule; undefined when it is valid. */
-export function faultOfSchedule(schedule: Schedule, nowWallMs: number): string | undefined {
+export function faultOfSchedule(schedule: CronSchedule, nowWallMs: number): string | undefined {
   if (schedule.cron.length > limits.cronCharsMax) return `it has more than ${limits.cronCharsMax} characters`
   try {
     return open(schedule).nextRun(new Date(nowWallMs)) ? undefined : 'it never fires'
@@ -22,11 +22,11 @@ export function faultOfSchedule(schedule: Schedule, nowWallMs: number): string |
 }
 
 /** The first firing after a time. */
-export const nextFiring = (schedule: Schedule, afterWallMs: number): number =>
+export const nextFiring = (schedule: CronSchedule, afterWallMs: number): number =>
   open(schedule).nextRun(new Date(afterWallMs))?.getTime() ?? Number.POSITIVE_INFINITY
 
 /** The newest firing up to a time. */
-export const newestFiring = (schedule: Schedule, nowWallMs: number): number | undefined =>
+export const newestFiring = (schedule: CronSchedule, nowWallMs: number): number | undefined =>
   // `previousRuns` counts in whole seconds, and leaves out the time that it is given.
   open(schedule)
     .previousRuns(1, new Date(Math.floor(nowWallMs / 1_000) * 1_000 + 1_000))[0]

@@ -16,13 +16,13 @@ import { decodeSnapshot, type SnapshotHeader } from '../../../node/snapshots/for
 import { isFreshEpoch, mintEpoch, type OldState, rebuild, storeOf } from '../../../node/snapshots/rebuild.js'
 import { LevelDisk } from '../../../storage/files/level-disk.js'
 import { claimFolder, openMemberDisk } from '../../../storage/member-disk.js'
-import type { Identity, MemberDisk } from '../../../storage/types.js'
+import type { MemberDisk, MemberIdentity } from '../../../storage/types.js'
 import { decodeBatch } from '../../../store/commands/command-codec.js'
 import type { StoreReader } from '../../../store/types.js'
 import { idOfName } from '../setup.js'
 import { type Revived, revivedIn, unreadableError } from './revived.js'
 
-export interface Founder {
+export interface RestoredMember {
   readonly name: string
   readonly peer: string
 }
@@ -33,7 +33,7 @@ export interface RestoreOptions {
   readonly dataDir: string
   readonly name: string
   /** All members of the new cluster; the same on each. Default: this one alone. */
-  readonly founders?: readonly Founder[]
+  readonly founders?: readonly RestoredMember[]
   /** The new store epoch, equal on all members. A cluster of one gets a new one by itself. */
   readonly epoch?: number
   readonly sealingKeys?: SealingKeys | undefined
@@ -105,7 +105,7 @@ export async function restoreSnapshot({
 
 /** The state of a surviving member's data folder. */
 export interface Remains {
-  readonly identity: Identity
+  readonly identity: MemberIdentity
   readonly condition: string
   readonly lastIndex: number
   readonly lastTerm: number
@@ -128,7 +128,7 @@ export async function examineRemains(dataDir: string): Promise<Remains> {
  * counts as committed. The old folder is not changed. Each recovery gets a unique store epoch.
  * Rejects with E_DATA_EXISTS, or as `examineRemains` does.
  */
-export async function recoverQuorum(from: string, dataDir: string): Promise<Identity> {
+export async function recoverQuorum(from: string, dataDir: string): Promise<MemberIdentity> {
   await expectEmpty(dataDir)
   return await withRemains(from, async ({ identity, lastIndex, lastTerm }, old) => {
     const storeEpoch = mintEpoch(identity, systemClock.wall(), systemRandom.unit())
@@ -196,8 +196,8 @@ function newestWallMs(entries: OldState['entries']): number {
 /** Builds the data folder under a temporary name and renames it, so that it is never seen incomplete. `check` may refuse its state. */
 async function build<Found>(
   dataDir: string,
-  identity: Identity,
-  members: readonly Founder[],
+  identity: MemberIdentity,
+  members: readonly RestoredMember[],
   old: OldState,
   check: (store: StoreReader) => Found,
 ): Promise<Found> {

@@ -17,14 +17,14 @@ import {
 import { readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { readRole } from '../../../model/role.js'
-import type { Change } from '../../access/types.js'
+import type { GuardedChange } from '../../access/types.js'
 import { Children } from './children.js'
 import { blockerAt } from './nodes.js'
 import { RoleNodes } from './role-nodes.js'
 import type { WriterOptions } from './writer.js'
 
 /** Returns the warnings. Throws for a bridge file that would have no effect. */
-export function checkChange(parts: WriterOptions, { namespace, records, blob }: Change): string[] {
+export function checkChange(parts: WriterOptions, { namespace, records, blob }: GuardedChange): string[] {
   const { platform, registry, configs } = parts
   const { store } = platform.member
   const file = records.find(({ name }) => name === BRIDGE_CONFIG)

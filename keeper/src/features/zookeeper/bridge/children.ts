@@ -12,7 +12,7 @@ import { type Factors, factorsOf, parseVector, VECTOR_PREFIX, type Weighing } fr
 /** The index key for children that the bridge wrote in another format. */
 const NO_ADDRESS = ''
 
-export interface Child extends ParsedChild {
+export interface BridgedChild extends ParsedChild {
   readonly path: string
   /** `session`: a client's ephemeral node. `nobody`: a client's node that is not ephemeral. */
   readonly owner: 'bridge' | 'session' | 'nobody'
@@ -28,8 +28,8 @@ export class Children {
   readonly faults = new Map<string, string>()
   /** The paths of clients' children that are not in the format. */
   readonly others = new Set<string>()
-  readonly #byPath = new Map<string, Child>()
-  readonly #byAddress = new Map<string, Set<Child>>()
+  readonly #byPath = new Map<string, BridgedChild>()
+  readonly #byAddress = new Map<string, Set<BridgedChild>>()
   /** The entries of a ServerSet's vectors, by the path of each vector. */
   readonly #vectors = new Map<string, readonly Weighing[]>()
   #factors: Factors = new Map()
@@ -48,7 +48,7 @@ export class Children {
   }
 
   /** Returns the children with this address, sorted by path so that all members agree on the first. */
-  at(address: string): Child[] {
+  at(address: string): BridgedChild[] {
     return [...(this.#byAddress.get(address) ?? [])].sort((a, b) => (a.path < b.path ? -1 : 1))
   }
 
@@ -90,7 +90,7 @@ export class Children {
     return [before, after].flatMap((child) => child?.address ?? [])
   }
 
-  #parse(tree: TreeReader, path: string): Child | undefined {
+  #parse(tree: TreeReader, path: string): BridgedChild | undefined {
     const node = tree.node(path)
     if (!node) return undefined
     const name = path.slice(this.path.length + 1)

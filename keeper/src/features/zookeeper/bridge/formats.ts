@@ -7,7 +7,7 @@ import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
 import { type Presence, plainAddress, type RosterProcess } from '../../../model/presence.js'
 import { type Fields, fieldsOf, parseFields } from './fields.js'
-import { type Factors, payloadTraffic, type Traffic, urlTraffic, vectorTraffic } from './traffic.js'
+import { type Factors, payloadTraffic, type TrafficShare, urlTraffic, vectorTraffic } from './traffic.js'
 
 /** The key of a child's address in an instance's `addresses`, unless its line in the bridge file names another. */
 export const DEFAULT_ADDRESS = 'tcp'
@@ -18,7 +18,7 @@ const SSL_ADDRESS = 'ssl'
 /** Finagle reads only the children of a ServerSet whose names start with this. */
 const MEMBER_PREFIX = 'member_'
 
-export interface ParsedChild extends Traffic {
+export interface ParsedChild extends TrafficShare {
   readonly address: string
   /** Further addresses, by name. */
   readonly others?: Readonly<Record<string, string>>

@@ -8,7 +8,7 @@ import { limits } from '../../../base/limits.js'
 import type { RoleLine } from '../../../model/bridge.js'
 import { type Presence, plainAddress, Roster, type RosterProcess, type RosterSources } from '../../../model/presence.js'
 import type { Acl, BridgePut, TreeEdit, TreeReader } from '../../../store/tree/types.js'
-import type { Child, Children } from './children.js'
+import type { BridgedChild, Children } from './children.js'
 import { childFormats, DEFAULT_ADDRESS } from './formats.js'
 import { aclFor, blockerAt, isClosedAt, isWritten } from './nodes.js'
 
@@ -127,7 +127,7 @@ export class RoleNodes {
       .sort((a, b) => b.startedMs - a.startedMs || (a.presence.name < b.presence.name ? -1 : 1))[0]
   }
 
-  #planAddress(tree: TreeReader, address: string, present: readonly Child[], acl: Acl): TreeEdit[] {
+  #planAddress(tree: TreeReader, address: string, present: readonly BridgedChild[], acl: Acl): TreeEdit[] {
     const own = present.filter(({ owner }) => owner === 'bridge').map(({ path }) => path)
     // Write no child if a client has already registered the address.
     const process = own.length === present.length ? this.#pickedAt(address) : undefined

@@ -5,7 +5,7 @@ import { plainAddress } from '../../../model/presence.js'
 import { type Fields, fieldsOf, parseFields } from './fields.js'
 
 /** The share of requests that an instance gets. */
-export interface Traffic {
+export interface TrafficShare {
   /** True if the instance accepts no requests. */
   readonly isDisabled?: boolean
   /** On the scale of Keeper's weights. Absent for the default. */
@@ -21,7 +21,7 @@ const boundedWeight = (weight: number): number => Math.min(limits.weightMax, Mat
 const textOf = (value: unknown): string => (typeof value === 'object' || value === undefined ? '' : String(value))
 
 /** Reads the payload of a Curator instance, in which Spring and Dubbo keep their flags. */
-export function payloadTraffic(payload: unknown): Traffic {
+export function payloadTraffic(payload: unknown): TrafficShare {
   const { '@class': type, metadata } = fieldsOf(payload)
   if (textOf(type).includes('.dubbo.')) return dubboTraffic(fieldsOf(metadata))
   const status = textOf(fieldsOf(metadata).instance_status)
@@ -29,12 +29,12 @@ export function payloadTraffic(payload: unknown): Traffic {
 }
 
 /** Reads the query of a Dubbo provider's URL. */
-export function urlTraffic(url: string): Traffic {
+export function urlTraffic(url: string): TrafficShare {
   const [, query = ''] = url.split(/\?(.*)/s)
   return dubboTraffic(Object.fromEntries(new URLSearchParams(query)))
 }
 
-function dubboTraffic(parameters: Fields): Traffic {
+function dubboTraffic(parameters: Fields): TrafficShare {
   // Dubbo falls back to the parameter with the prefix `default.`.
   const read = (key: string): string => (textOf(parameters[key]) || textOf(parameters[`default.${key}`])).toLowerCase()
   const isEnabled = ['', 'true'].includes(read('enabled')) && read('disabled') !== 'true'
@@ -74,7 +74,7 @@ export function parseVector(data: string): Weighing[] {
 }
 
 /** Applies the entries that select a member. `selectors` are the member's own address, name and shard. */
-export function vectorTraffic(all: Factors, selectors: readonly string[]): Traffic {
+export function vectorTraffic(all: Factors, selectors: readonly string[]): TrafficShare {
   const factors = selectors.flatMap((select) => all.get(select) ?? [])
   if (factors.length === 0) return {}
   const product = factors.reduce((left, right) => left * right)

@@ -222,7 +222,7 @@ export function bidi(client: grpc.Client, service: keyof typeof services, method
 }
 
 /** A failed call as a client sees it: the gRPC status code, and Keeper's error code from the trailer. */
-export class Failure extends Error {
+export class CallFailure extends Error {
   readonly grpc: number
   readonly code: string
   readonly details: string
@@ -235,10 +235,10 @@ export class Failure extends Error {
   }
 }
 
-export function failureOf(error: grpc.ServiceError): Failure {
+export function failureOf(error: grpc.ServiceError): CallFailure {
   const trailer = error.metadata?.get('keeper-error-bin')[0]
   const sent = trailer instanceof Buffer ? status.decode(trailer) : undefined
-  return new Failure(error.code, sent?.code ?? '', error.details, sent?.detailsJson ?? '')
+  return new CallFailure(error.code, sent?.code ?? '', error.details, sent?.detailsJson ?? '')
 }
 
 /** Messages of a call, one by one; `next` rejects with the call's failure, and gives undefined at its end. */
@@ -286,7 +286,7 @@ export class Stream<Response> {
     this.call.cancel()
   }
 
-  #finish(failure: Failure | undefined): void {
+  #finish(failure: CallFailure | undefined): void {
     // A failed call emits both `error` and `end`. The error takes precedence.
     setImmediate(() => {
       this.#end ??= () => {

@@ -7,7 +7,7 @@ import type { Connection } from '../../types.js'
 import { GrpcListener, type GrpcListenerOptions } from '../grpc-listener.js'
 
 /** One attached stream, as the sessions see it. */
-export interface Attached {
+export interface AttachedStream {
   readonly connection: Connection
   readonly messages: Buffer[]
   /** How many times `onClosed` was called. */
@@ -15,7 +15,7 @@ export interface Attached {
 }
 
 export async function openListener(options: Partial<GrpcListenerOptions> = {}) {
-  const attached: Attached[] = []
+  const attached: AttachedStream[] = []
   const listener = new GrpcListener({
     address: { host: '127.0.0.1', port: 0 },
     insecure: false,
@@ -23,7 +23,7 @@ export async function openListener(options: Partial<GrpcListenerOptions> = {}) {
     clock: systemClock,
     logger: silentLogger,
     accept(connection) {
-      const own: Attached = { connection, messages: [], closed: 0 }
+      const own: AttachedStream = { connection, messages: [], closed: 0 }
       attached.push(own)
       return {
         onFrame: (bytes) => own.messages.push(Buffer.from(bytes)),
