@@ -1,4 +1,3 @@
-/** An error for the command line, with one of Keeper's error codes. */
 export class AgentError extends Error {
   readonly code: 'E_INVALID_ARGUMENT' | 'E_NOT_FOUND' | 'E_DATA_LOCKED' | 'E_UNSUPPORTED'
 

@@ -5,7 +5,6 @@ import type { Stack } from './protocol.js'
 import type { Secrets } from './secrets/secrets.js'
 import type { Saved } from './state/saved-state.js'
 
-/** What the processes of one agent share. */
 export interface Host extends AgentOptions {
   readonly machine: Machine
   readonly allowed: AllowList
@@ -21,7 +20,6 @@ export interface Host extends AgentOptions {
   isShuttingDown: boolean
   /** Why logs cannot be written; empty if they can. */
   diskFault: string
-  /** The states of all instances on this host. */
   states(): readonly Saved[]
   /** Resolves when the process of a session has drained and stopped, or when the keepers cannot be reached. */
   drain(request: { path: string; session: string; why: string }, signal: AbortSignal): Promise<void>

@@ -1,5 +1,3 @@
-/** The periodic care of the agent's disk. */
-
 import { join } from 'node:path'
 import { wantedBy } from './artefacts/wanted.js'
 import type { Host } from './host.js'

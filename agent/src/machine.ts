@@ -32,7 +32,6 @@ export type DataMark = Pick<InitMark, 'isDue' | 'begin' | 'succeed' | 'settle'>
 export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'> & { markOf(path: string): DataMark }
 
 export interface Machine {
-  /** The pid of the agent itself. */
   readonly pid: number
   readonly proc: Pick<typeof proc, 'bootId' | 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
   treeOf(leader: proc.ProcessId | undefined, marker: string): ProcessTree

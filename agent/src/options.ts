@@ -17,7 +17,6 @@ export interface PprofReader {
   countGoroutines(url: URL): Promise<number>
 }
 
-/** The options of `runAgent`. */
 export interface AgentOptions extends PprofReader {
   /** The name under which the keepers know this host. */
   readonly name: string
@@ -48,6 +47,5 @@ export interface AgentOptions extends PprofReader {
   causeOf(explained: Explained): ProcessCause
   /** Creates a random token, which a process uses as its credential. */
   newToken(): string
-  /** Prints one line of the agent's log. */
   tell(line: string): void
 }

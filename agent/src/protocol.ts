@@ -57,7 +57,6 @@ export type Feature = (typeof features)[number]
 export interface ProcessValues {
   readonly instance: string
   readonly data: string | undefined
-  /** The host's address. */
   readonly address?: string | undefined
   port(name: string): number | undefined
 }
@@ -103,7 +102,6 @@ export interface LogPage {
 /** Answers a question of the keepers. Never rejects. */
 export type Answering = (ask: Plain.AgentAsk) => Promise<Plain.AgentAnswer>
 
-/** The content of a rendered file. */
 export interface RenderedText {
   readonly text: string
   /** A hash that comments do not change. A program is told of a new text only if this differs. */

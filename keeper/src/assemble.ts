@@ -51,7 +51,6 @@ import type { Gate } from './session/rights.js'
 import type { LedgerEntry } from './session/types.js'
 import type { KeeperOptions } from './types.js'
 
-/** What the features get from their surroundings. */
 export interface Surroundings extends Pick<Platform, 'member' | 'clock' | 'random' | 'logger' | 'startedUnixMs'> {
   readonly place: MembersFeatureOptions['place']
   readonly tls: FileCertificates | undefined
@@ -82,7 +81,6 @@ export interface Assembly {
   readonly access: AccessFeature
   readonly config: ConfigFeature
   readonly zooKeeper: ZooKeeperFeature
-  /** Starts the background work. */
   readonly start: () => void
 }
 

@@ -1,5 +1,3 @@
-/** How a keeper is started, and what a running one offers. */
-
 import type { HostPort } from './base/address.js'
 import type { CertificateFiles } from './base/certificate-files.js'
 import type { KeeperError } from './base/errors.js'
@@ -68,7 +66,6 @@ export interface KeeperOptions {
   readonly clientCrlFile?: string | undefined
   /** Allow addresses that are not loopback without TLS. */
   readonly insecure?: boolean
-  /** The keys that encrypt and decrypt secrets. */
   readonly sealingKeys?: SealingKeys
   readonly logger?: Logger
   /** Called with the names of the members that this one waits for, and with an empty list once it can serve. */
@@ -77,7 +74,6 @@ export interface KeeperOptions {
   readonly signal?: AbortSignal
 }
 
-/** A running keeper. */
 export interface RunningKeeper {
   readonly name: string
   readonly configDir?: string

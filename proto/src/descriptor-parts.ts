@@ -1,5 +1,3 @@
-/** The parts of the generated descriptor. */
-
 import { descriptor } from './gen/descriptor.js'
 
 /** A package, service, message or enum of the descriptor. */

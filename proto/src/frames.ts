@@ -38,7 +38,6 @@ export const configChange: Codec<ConfigChange, ConfigChange__Output> = {
   decode: decodeConfigChange,
 }
 export const push: Codec<Push, Push__Output> = { encode: encodePush, decode: decodePush }
-/** One message of a watch of keys. */
 export const kvWatchResponse: Codec<KvWatchResponse, KvWatchResponse__Output> = {
   encode: encodeKvWatchResponse,
   decode: decodeKvWatchResponse,
@@ -101,7 +100,6 @@ export function partsOfPush(storeEpoch: number, revision: number, changes: reado
   return [head, ...changes.flatMap((parts) => [Buffer.from([PUSH_CHANGES, ...varint(lengthOf(parts))]), ...parts])]
 }
 
-/** Copies the parts into one buffer. */
 export const joinParts = (parts: Parts): Buffer => Buffer.concat(viewsOf(parts, 0, lengthOf(parts)))
 
 /** Wraps an encoded Push in a ServerFrame without encoding it again. The result equals `serverFrame.encode`'s. */

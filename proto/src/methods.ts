@@ -7,10 +7,8 @@ import type { services } from './services.js'
 /** The services with ordinary RPCs. `sessions` is left out, because it has only the session stream. */
 export type ServiceName = Exclude<keyof typeof services, 'sessions'>
 
-/** Which sides of a call send a stream. */
 export type CallKind = 'unary' | 'serverStream' | 'clientStream' | 'bidi'
 
-/** The names of a service's methods of that kind. */
 export type MethodOf<Service extends ServiceName, Kind extends CallKind = CallKind> = string &
   keyof {
     [Method in keyof Methods[Service] as Methods[Service][Method] extends { kind: Kind } ? Method : never]: unknown

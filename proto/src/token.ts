@@ -1,5 +1,3 @@
-/** Reads a client's token, and builds its `authorization` header. */
-
 import { readCredentialFile } from './credential-file.js'
 import { parseEndpoint } from './dial.js'
 

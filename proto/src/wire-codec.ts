@@ -38,7 +38,6 @@ export const decode = <Output>(read: (reader: WireReader, end: number) => Output
 const KEY = 10
 const VALUE = 18
 
-/** One entry of a map of strings. */
 export function readEntry(reader: WireReader, end: number, into: Record<string, string>): void {
   let key = ''
   let value = ''
@@ -52,7 +51,6 @@ export function readEntry(reader: WireReader, end: number, into: Record<string, 
   setEntry(into, key, value)
 }
 
-/** One entry of a map of messages. */
 export function readMessageEntry<Value>(
   reader: WireReader,
   end: number,

@@ -62,7 +62,6 @@ func checkMetadata(metadata map[string]string) error {
 	return nil
 }
 
-// weightOf decodes a weight from the wire.
 func weightOf(wire *uint32) int {
 	if wire == nil {
 		return DefaultWeight

@@ -42,11 +42,10 @@ type Client struct {
 	session  *session.Session
 	store    *lastgood.Store
 	// ctx ends when the client closes or is fenced (replaced by a newer process of the same instance).
-	ctx    context.Context
-	cancel context.CancelCauseFunc
-	group  work.Group // the SDK's goroutines
-	closed sync.Once
-	// closing closes when Close is called.
+	ctx     context.Context
+	cancel  context.CancelCauseFunc
+	group   work.Group // the SDK's goroutines
+	closed  sync.Once
 	closing chan struct{}
 
 	configs   configs
@@ -188,7 +187,6 @@ func serve(ctx context.Context, service func(context.Context, *Client) error, wi
 	return failure
 }
 
-// logFailure logs an error of user code, with the stack of a panic.
 func logFailure(log *slog.Logger, message string, err error, attributes ...any) {
 	attributes = append(attributes, "error", fault.TextOf(err))
 	if panicked, ok := err.(*work.Panic); ok {

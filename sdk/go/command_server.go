@@ -47,7 +47,6 @@ type commandHandler struct {
 	run                 func(ctx context.Context, payload []byte) (encode func() ([]byte, error), err error)
 }
 
-// execution is one run of a handler, and then its answer.
 type execution struct {
 	key            string            // the id without its attempt
 	content        [sha256.Size]byte // the hash of the command's kind and payload

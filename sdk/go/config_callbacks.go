@@ -109,7 +109,6 @@ func (c *configs) reportRetry(entries []*entry, failure string) {
 	}
 }
 
-// listener is one callback.
 type listener struct {
 	watchers []*watcher
 	call     func(ctx context.Context, next, previous Snapshot, changed []string) error
@@ -189,7 +188,6 @@ func (c *configs) removeListener(l *listener) {
 	}
 }
 
-// removeOrphans removes the listeners whose configs are all closed, and cancels their runs.
 func (c *configs) removeOrphans() {
 	for _, l := range c.listeners {
 		if l.hasOpenWatcher() {
@@ -339,7 +337,6 @@ func (c *configs) endRun(l *listener, failure string, givenUp bool) {
 	}
 }
 
-// finish ends the current run of a listener.
 func (c *configs) finish(l *listener, failure string, givenUp bool) {
 	for _, set := range l.running {
 		set.givenUp = set.givenUp || givenUp

@@ -16,7 +16,6 @@ import (
 // decodeFunc decodes a value with its ConfigChange.units.
 type decodeFunc func(data []byte, schemaUnits string) (any, error)
 
-// decoding holds the options of a handle.
 type decoding[T any] struct {
 	own      *func([]byte) (*T, error) // set by WithDecoder, also to a nil function
 	defaults func() *T
@@ -137,7 +136,6 @@ type warningLog struct {
 	logged map[decode.Warning]bool
 }
 
-// note logs the new warnings.
 func (l *warningLog) note(warnings []decode.Warning) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

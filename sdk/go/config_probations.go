@@ -125,7 +125,6 @@ func (c *configs) catchUp(ctx context.Context, names []string) {
 	}
 }
 
-// endProbation is called when the callbacks of a set have ended.
 func (c *configs) endProbation(set *changeSet) {
 	completed := set.failure == "" && !set.givenUp
 	probations := map[*probation]bool{}

@@ -217,7 +217,6 @@ func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]a
 	c.notify(set)
 }
 
-// move makes the value of a change current.
 func (c *configs) move(one *change) {
 	e := one.entry
 	if e.removed, e.refusedWith = one.removed, nil; one.removed {

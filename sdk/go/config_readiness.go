@@ -47,7 +47,6 @@ func (c *configs) opened(e *entry) {
 	c.awaitUp()
 }
 
-// calledBack is called when the callbacks of a set have ended.
 func (c *configs) calledBack(set *changeSet) {
 	if slices.ContainsFunc(c.readiness.untried, func(e *entry) bool { _, has := set.values[e]; return has }) {
 		c.awaitUp()

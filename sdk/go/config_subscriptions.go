@@ -47,7 +47,6 @@ type configs struct {
 	helloNames      []string // the subscriptions of the newest hello
 }
 
-// entry is one subscribed config.
 type entry struct {
 	name      string
 	watchers  []*watcher

@@ -17,7 +17,6 @@ import (
 //
 // A run may skip any state after starting. A later call of Run takes a retired process to standby.
 type state interface {
-	// wire returns the state as the keepers know it.
 	wire() pb.LifeState
 }
 
@@ -130,7 +129,6 @@ func (l *life) stage() stage {
 
 func (l *life) becomeStandby(reason string, retry <-chan time.Time) { l.enter(standby{reason, retry}) }
 
-// becomeStarting calls the function of Run.
 func (l *life) becomeStarting(g goal) {
 	r, fn := newRun(l.caller.ctx, g.slot), l.caller.fn
 	inner := r.ctx

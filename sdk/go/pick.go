@@ -57,7 +57,6 @@ type Instance struct {
 	firstAddress string // the key in Addresses of the address that decides the failure domains
 }
 
-// has reports whether the instance has all the labels.
 func (i *Instance) has(labels map[string]string) bool {
 	cluster, role, _ := strings.Cut(i.Role, "/")
 	for name, wanted := range labels {

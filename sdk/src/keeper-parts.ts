@@ -2,7 +2,6 @@ import type { Client } from './core/client.js'
 import type { ProgramMemory } from './program-link.js'
 import type { Runtime } from './runtime.js'
 
-/** The resources that a `Keeper` uses. */
 export interface KeeperParts {
   readonly client: Client
   readonly runtime: Runtime

@@ -6,7 +6,6 @@ import type { KeyRange, KvChange, WatchOptions } from './kv-types.js'
 import { entryOf, wireRange } from './kv-wire.js'
 import { limits } from './limits.js'
 
-/** What a watch needs of its keeper. */
 export type WatchCalls = Pick<Control, 'call'>
 
 /**

@@ -4,7 +4,6 @@ export interface Logger {
   warn(fields: object, message: string): void
 }
 
-/** Discards all messages. */
 export const silentLogger: Logger = { info() {}, warn() {} }
 
 /** The default logger: it writes each message as one line to stderr. */

@@ -5,7 +5,6 @@ import type { Instance, Omission } from './control/types.js'
 import type { ClientUse } from './core/client-use.js'
 import { type ConfigReader, type FedConfig, type FedConfigs, fedOf, type Taken } from './core/feed.js'
 
-/** The instances of a role that a program has in its files. */
 export interface ProgramRole {
   /** The instances that may be picked. */
   pickable(): readonly Instance[]

@@ -12,7 +12,6 @@ import { isUrl } from './wanted.js'
 /** The path goes through `dist/`, so that it also works when tests run from `src/`. */
 const installer = fileURLToPath(new URL('../../dist/install/main.js', import.meta.url))
 
-/** Limits the number of concurrent installers. */
 class Pool {
   #free = limits.installersMax
   readonly #waiting: (() => void)[] = []

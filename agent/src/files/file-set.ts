@@ -34,7 +34,6 @@ export const hashesOf = (files: readonly Rendering[]): Hashes =>
 export const differing = (hashes: Hashes, from: Hashes): string[] =>
   Object.keys(hashes).filter((file) => hashes[file] !== from[file])
 
-/** True if `hashes` has each text of `set`. */
 export const hasTexts = (hashes: Hashes | undefined, set: FileSet): boolean =>
   hashes !== undefined && differing(set.hashes, hashes).length === 0
 

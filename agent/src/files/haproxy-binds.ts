@@ -17,7 +17,6 @@ import { haproxyMasterOf, isHaproxy } from './reload.js'
 /** As in `dns.lookup`: 0 allows both versions of IP. */
 type IpFamily = 0 | 4 | 6
 
-/** One address on which HAProxy listens. */
 export interface Bind {
   /** An IP address or a name. */
   readonly host: string

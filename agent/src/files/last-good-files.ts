@@ -21,7 +21,6 @@ const SECOND_SET = 'spare:'
 export interface LastGoodOptions {
   /** Where the set is kept. Without it, nothing outlasts this object. */
   readonly memory: ProgramMemory | undefined
-  /** Writes a line into the program's log. */
   tell(line: string): void
 }
 

@@ -1,5 +1,3 @@
-/** The program that reads a set of files: whether it runs, which texts it has, and its reloads. */
-
 import { EventEmitter, once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { limits } from '../limits.js'

@@ -37,7 +37,6 @@ const replacers: readonly { readonly signals: readonly string[]; matches(pid: nu
   { signals: ['SIGUSR2', 'SIGHUP'], matches: isHaproxy },
 ]
 
-/** Watches the reloads of one running program. */
 export class Workers {
   /** The workers that an earlier reload has replaced. They may still serve long connections. */
   #retired: ReadonlySet<number> = new Set()

@@ -54,12 +54,10 @@ const withoutRestartLoop = ({ order }: Launch, lists: Lists): Lists => ({
   },
 })
 
-/** The instance whose files are rendered. */
 export interface FilesOwner {
   readonly host: Host
   readonly saved: Saved
   running(): Running | undefined
-  /** Saves `saved`. */
   save(): void
 }
 

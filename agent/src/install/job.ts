@@ -1,9 +1,6 @@
-/** The messages between the agent and its installer process. */
-
 import type { AllowList, User } from '../permissions/allow-list.js'
 import type { WantedArtefact } from '../protocol.js'
 
-/** The request to install one artefact. */
 export interface InstallJob {
   readonly artefact: WantedArtefact
   readonly user: User

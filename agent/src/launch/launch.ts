@@ -1,5 +1,3 @@
-/** Derives the identity, arguments and environment of a process from the program in its role file. */
-
 import { isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
 import { fileNameOf } from '../artefacts/wanted.js'

@@ -1,5 +1,3 @@
-/** The variables that `deploy.env` cannot set. */
-
 /** A process's identity and its connection to the keepers. */
 export const SET_BY_AGENT = [
   'KEEPER_PROCESS',

@@ -36,7 +36,6 @@ function sharedController(): AbortController {
   return controller
 }
 
-/** The agent's session with the keepers. */
 export class Link {
   readonly #options: AgentOptions
   readonly #machine: Machine

@@ -19,7 +19,6 @@ export type LocalRequest =
   | { readonly kind: 'shutdown' }
   | { readonly kind: 'stop' | 'start'; readonly path: string }
 
-/** One row of the answer to `ps`. */
 export type LocalProcess = Omit<Report, 'ended' | 'credential'> & Partial<Used>
 
 /** The answer to `stop` and `start`. `isDismissed`: the keepers no longer place the instance on this host. */

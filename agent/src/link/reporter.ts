@@ -16,7 +16,6 @@ export interface ReportSources {
   preflights(): readonly PreflightResult[]
 }
 
-/** Tells the keepers what has changed on this host. */
 export class Reporter {
   readonly #host: Host
   readonly #link: Link

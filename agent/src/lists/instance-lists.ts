@@ -10,7 +10,6 @@ import { Omissions } from './omissions.js'
 
 export interface ListsOptions {
   readonly link: ProgramLink
-  /** Writes a line into the program's log. */
   tell(line: string): void
   /** False while there is no process, which then holds up no drain. */
   isRunning(): boolean

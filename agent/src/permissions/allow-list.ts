@@ -147,7 +147,6 @@ export function allowedUser({ users, defaultUser }: AllowList, wanted = defaultU
 /** A path to an open descriptor. No rename or symbolic link can redirect it. */
 export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/fd/${fd}`
 
-/** The folders that an agent makes in its data folder. */
 const agentFolders = ['processes', 'artefacts', 'private', 'data', 'checked-endpoints']
 
 /**

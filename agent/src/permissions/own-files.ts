@@ -1,5 +1,3 @@
-/** Makes a process's private copy of an artefact. */
-
 import { chmod, chown, mkdir, open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from '../errors.js'

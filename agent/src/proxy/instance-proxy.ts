@@ -119,7 +119,6 @@ export class InstanceProxy {
     this.#session = undefined
   }
 
-  /** Opens a session if the program needs one. */
   #open(launch: Launch, isCompanion = false): ProxySession | undefined {
     if (!isCompanion && !needsProxy(launch.order)) return undefined
     const instance = this.#instance

@@ -10,7 +10,6 @@ import { limits } from '../limits.js'
 import { reachOf } from '../system/reach.js'
 import { tcpListeners } from '../system/sockets.js'
 
-/** Where a program listens. */
 export interface Listener {
   readonly host: string
   /** Where else it may listen, if `host` takes no connection. Only the addresses of this machine among them count. */
@@ -119,7 +118,6 @@ export class NotUp extends Recoverable {
   }
 }
 
-/** Whether the signal normally terminates a program. */
 export const endsProgram = (signal: string): boolean => ['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)
 
 /** Probes a program at a fixed interval. It reports each success, and the failure that makes the program unhealthy. */

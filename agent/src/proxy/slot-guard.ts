@@ -73,7 +73,6 @@ function slotFileOf({ id, launch }: Started): SlotFile | undefined {
   return isDeepStrictEqual(slotFile?.program, id) ? slotFile : undefined
 }
 
-/** Has the guard stopped the process? */
 export const wasCutOff = (started: Started): boolean =>
   slotFileOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
 

@@ -10,7 +10,6 @@ import type { User } from '../permissions/allow-list.js'
 import type { Order, ProcessCause, Program, Report, Stack } from '../protocol.js'
 import type { ProcessId } from '../system/proc.js'
 
-/** All that was chosen for one start of a process. */
 export interface Launch {
   /** The instance's desired state, as the keepers sent it. */
   readonly order: Order

@@ -20,7 +20,6 @@ export class Instance {
   readonly host: Host
   readonly saved: Saved
   readonly folder: string
-  /** The file that keeps `saved`. */
   readonly file: SavedFile
   readonly log: ProgramLog
   readonly wakeups: Wakeups
@@ -79,7 +78,6 @@ export class Instance {
     void this.host.report()
   }
 
-  /** Saves and sends the report with these fields, in its present state. */
   amendReport(more: Partial<Report>): void {
     this.setState(this.saved.report.state, this.saved.report, more)
   }

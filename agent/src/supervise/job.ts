@@ -6,7 +6,6 @@ import type { JobReport, JobResult, JobRules, ProcessCause } from '../protocol.j
 import { OTHER } from '../state/causes.js'
 import type { Saved, Stop } from '../state/saved-state.js'
 
-/** How the process of an attempt ended. */
 export interface AttemptEnd {
   readonly reason: string
   readonly cause: ProcessCause

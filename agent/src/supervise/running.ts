@@ -25,7 +25,6 @@ export interface Kill {
   readonly cause: ProcessCause
 }
 
-/** How the main process ended. */
 export interface ProcessExit {
   readonly reason: string
   readonly cause: ProcessCause
@@ -33,7 +32,6 @@ export interface ProcessExit {
   readonly isSuccess: boolean
   readonly ageMs: number
   readonly wallMs: number
-  /** True if the agent killed it. */
   readonly wasKilled: boolean
   /** True if it ended with its whole host, which says nothing about the program. */
   readonly wasWithHost: boolean
@@ -45,7 +43,6 @@ const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
 export class Running {
   readonly started: Started
   readonly tree: ProcessTree
-  /** Resolves when the main process has ended. */
   readonly ended: Promise<ProcessExit>
   /** Resolves when all its descendants are gone too, with the end of the whole tree. */
   readonly gone: Promise<ProcessExit>

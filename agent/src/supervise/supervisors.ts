@@ -36,7 +36,6 @@ export class Supervisors {
     return this.#byPath.get(pathNamed(this.#host.name, name, this.paths)) as Supervisor
   }
 
-  /** Starts to supervise an instance. */
   add(saved: Saved): Supervisor {
     // The secrets of a new instance come before its order.
     this.#host.secrets.store(saved)

@@ -131,7 +131,6 @@ export async function markerOf(pid: number): Promise<string> {
 /** Returns a process's command line, or the title that it has written there. */
 export const titleOf = (pid: number): string => read(`${pid}/cmdline`)
 
-/** The markers of all living processes. */
 export async function readMarkers(): Promise<Set<string>> {
   const markers = new Set<string>()
   for (const pid of otherPids()) markers.add(await markerOf(pid))

@@ -28,7 +28,6 @@ export function requireTools(): void {
     toolOf(name)
 }
 
-/** Quotes any text as one shell word. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 
 export interface Script {

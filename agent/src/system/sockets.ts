@@ -75,7 +75,6 @@ function socketsOf(pid: number): Map<string, string> {
   }
 }
 
-/** The ports on which these processes are seen to listen. */
 export async function portsOf(pids: readonly number[]): Promise<Set<number>> {
   const sockets = new Set(pids.flatMap((pid) => [...socketsOf(pid).values()]))
   return new Set((await tcpListeners()).filter(({ inode }) => sockets.has(`socket:[${inode}]`)).map(({ port }) => port))

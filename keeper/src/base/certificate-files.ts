@@ -10,7 +10,6 @@ import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import type { Certificates } from './tls.js'
 
-/** Paths of PEM files. */
 export interface CertificateFiles {
   readonly cert: string
   readonly key: string
@@ -32,7 +31,6 @@ interface FirstExpiry {
   readonly what: string
 }
 
-/** The loaded files and the values derived from them. */
 interface Loaded {
   readonly pem: Pem
   /** The input texts, to detect a change. */

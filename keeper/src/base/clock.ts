@@ -14,7 +14,6 @@ export interface Clock {
   setTimer(delayMs: number, fire: () => void): CancelTimer
 }
 
-/** The machine's clocks. */
 export const systemClock: Clock = {
   monotonic: () => performance.now() as MonotonicMs,
   wall: () => Date.now() as WallMs,

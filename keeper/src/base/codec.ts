@@ -19,7 +19,6 @@ function isShortAscii(value: string): boolean {
 const LARGE_BYTES_MIN = 64 * 1024
 const SLACK_BYTES = 8 * 1024
 
-/** Appends values to a growing buffer. */
 export class ByteWriter {
   #bytes: Buffer
   #length = 0

@@ -31,5 +31,4 @@ export function descriptorsMax(): number {
   return found ? Number(found[1]) : Number.POSITIVE_INFINITY
 }
 
-/** The shares of this process. */
 export const ownShares: ConnectionShares = connectionShares(descriptorsMax())

@@ -23,7 +23,6 @@ export const GrpcStatus = {
   unauthenticated: 16,
 } as const
 
-/** Exit codes of the command line. */
 export const ExitCode = {
   done: 0,
   failed: 1,

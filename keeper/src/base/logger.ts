@@ -7,7 +7,6 @@ export interface Logger {
   child(fields: object): Logger
 }
 
-/** Discards all messages. */
 export const silentLogger: Logger = {
   debug() {},
   info() {},

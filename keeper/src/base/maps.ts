@@ -1,4 +1,3 @@
-/** A `Map` or a `WeakMap`. */
 interface Keyed<Key, Value> {
   has(key: Key): boolean
   get(key: Key): Value | undefined

@@ -5,7 +5,6 @@ import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 
 export interface OperatingSystem {
-  /** /proc describes the processes. */
   readonly hasProc: boolean
   /** A process can signal another. Windows can only end it, and sends Ctrl-C to every process of the console. */
   readonly hasSignals: boolean
@@ -37,7 +36,6 @@ export function platformOf(name: NodeJS.Platform): OperatingSystem {
   }
 }
 
-/** The platform of this process. */
 export const platform: OperatingSystem = platformOf(process.platform)
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */

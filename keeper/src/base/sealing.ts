@@ -56,7 +56,6 @@ export class SealingKeys {
     return this.#keys.map(({ id }) => id)
   }
 
-  /** Id of the key that encrypts. */
   get sealsWith(): string {
     return (this.#keys[0] as SealingKey).id
   }

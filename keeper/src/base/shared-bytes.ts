@@ -20,7 +20,6 @@ export function shared(bytes: Uint8Array): Uint8Array {
 export const unpooled = <Bytes extends Uint8Array>(bytes: Bytes): Bytes | Buffer =>
   2 * bytes.length >= bytes.buffer.byteLength ? bytes : Buffer.from(new Uint8Array(bytes).buffer)
 
-/** Concatenates the pieces. */
 export function joinShared(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = allocateShared(pieces.reduce((sum, { length }) => sum + length, 0))
   let end = 0

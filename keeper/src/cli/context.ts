@@ -64,7 +64,6 @@ export function withContext<Options, Args extends unknown[]>(
   how: ContextOptions<Options, Args> = {},
 ): (...received: unknown[]) => Promise<void> {
   return async (...received) => {
-    // Commander passes the arguments, then the options, then the command.
     const command = received.at(-1) as Command
     const io = ioOf(command)
     const abort = new AbortController()

@@ -30,7 +30,6 @@ function formatHelp(command: Command, layout: Help): string {
   return Help.prototype.formatHelp.call(layout, command, layout)
 }
 
-/** The options that every command takes. */
 export function globalOptionsHelp(program: Command): string {
   const layout = program.createHelp()
   const width = layout.longestOptionTermLength(program, layout)

@@ -11,7 +11,6 @@ export interface ProcessIo {
 
 const ioOfProgram = new WeakMap<Command, ProcessIo>()
 
-/** Makes a program and its commands use `io`. */
 export function withIo(program: Command, io: ProcessIo): Command {
   ioOfProgram.set(program, io)
   return program.configureOutput({
@@ -24,7 +23,6 @@ export function withIo(program: Command, io: ProcessIo): Command {
 export const ioOf = (command: Command): ProcessIo =>
   command.parent ? ioOf(command.parent) : (ioOfProgram.get(command) ?? process)
 
-/** The program that a command belongs to. */
 export const rootOf = (command: Command): Command => (command.parent ? rootOf(command.parent) : command)
 
 /** A command's path below `keeper`: `kv put`. */

@@ -100,7 +100,6 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error
 }
 
-/** Runs the command line; returns the exit code. */
 export async function run(argv: readonly string[], io: ProcessIo = process): Promise<number> {
   for (const stream of [io.stdout, io.stderr]) stream.on('error', ignoreClosedPipe)
   const program = bareProgram(io.env, io)

@@ -1,5 +1,3 @@
-/** Sends a config directory to be planned or applied. */
-
 import type {
   ApplyHeader,
   Exact,

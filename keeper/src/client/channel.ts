@@ -1,5 +1,3 @@
-/** The connection to one keeper. */
-
 import * as grpc from '@grpc/grpc-js'
 import { type ChannelSecurity, channelSecurity, type TlsFiles } from '@keeper/proto'
 import { KeeperError } from '../base/errors.js'

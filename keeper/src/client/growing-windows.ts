@@ -14,7 +14,6 @@ const MARK = Number.MAX_SAFE_INTEGER - 1
 
 let isWrapped = false
 
-/** Returns the options of a channel whose windows grow. */
 export function growingWindows(): ChannelOptions {
   if (!isWrapped) wrapConnect()
   isWrapped = true

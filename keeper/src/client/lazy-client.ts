@@ -1,6 +1,5 @@
 import type { ClientOptions, KeeperClient } from './client.js'
 
-/** The client's interface for commands. */
 export type CommandClient = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother' | 'passOver'>
 
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
@@ -30,7 +29,6 @@ export class LazyClient implements CommandClient {
     return (await this.#loaded()).hasAnother()
   }
 
-  /** Closes what was loaded. */
   async close(): Promise<void> {
     ;(await this.#client)?.close()
   }

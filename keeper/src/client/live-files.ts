@@ -3,7 +3,6 @@ import { withRetries } from './retry.js'
 import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
 
-/** The text of a source file of a live config. */
 export interface LiveText {
   readonly path: string
   readonly bytes: Buffer

@@ -4,7 +4,6 @@ import { asKeeperError, KeeperError } from '../base/errors.js'
 import { unfinishedText } from './summary.js'
 import type { Asking, ClientContext, Unfinished } from './types.js'
 
-/** The placements that match a target; all for ''. */
 export async function placementsOf({ client, namespace }: Asking, target: string): Promise<PlacementView__Output[]> {
   const all: PlacementView__Output[] = []
   let after = ''

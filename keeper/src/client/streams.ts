@@ -3,7 +3,6 @@ import type { Exact } from '@keeper/proto'
 import type { KeeperError } from '../base/errors.js'
 import { fromGrpcError } from './grpc-errors.js'
 
-/** The response stream of a call. */
 export interface ResponseStream<Response> extends AsyncIterable<Response> {
   cancel(): void
 }

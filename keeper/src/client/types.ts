@@ -3,7 +3,6 @@ import type { KeeperError } from '../base/errors.js'
 import type { ConnectionSettings } from './connection.js'
 import type { CommandClient } from './lazy-client.js'
 
-/** What the functions of the client need from their caller. */
 export interface ClientContext {
   /** How `client` connects. Absent if the caller has made the client itself. */
   readonly connection?: ConnectionSettings

@@ -1,5 +1,3 @@
-/** Finds a change set, and undoes it. */
-
 import type {
   ChangeSetView__Output,
   FindChangeSetRequest,
@@ -9,7 +7,6 @@ import type {
 import { authorOf } from './git/author.js'
 import type { ClientContext } from './types.js'
 
-/** What to undo. */
 export interface UndoTarget {
   readonly set: ChangeSetView__Output
   /** The config, role or secret that the user named. */
@@ -18,7 +15,6 @@ export interface UndoTarget {
 
 export const isRevision = (text: string): boolean => /^r\d+$/.test(text)
 
-/** The target for a change set that the user's `what` has selected. */
 export function targetOf(set: ChangeSetView__Output, what: string): UndoTarget {
   const isName = !set.id.startsWith(what) && !isRevision(what)
   return { set, ...(isName && { only: what }) }

@@ -1,5 +1,3 @@
-/** The compiler's input and output types. */
-
 import type { ErrorCode } from '../base/errors.js'
 import type { ConfigRecord, ConfigVariant } from '../model/records/config.js'
 
@@ -15,7 +13,6 @@ export interface SourceTree {
   readonly rendered?: readonly RenderTarget[] | undefined
 }
 
-/** A file, and the part of a config that it holds. */
 export interface RenderTarget {
   readonly name: string
   readonly pointer: string

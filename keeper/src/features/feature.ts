@@ -25,9 +25,7 @@ export interface Platform {
   readonly logger: Logger
   /** Identifies clients. The gRPC and HTTP ports check the permission before a handler runs. */
   readonly access: Gate
-  /** Events of the system keyspace, by key. */
   readonly systemKeys: SystemKeys
-  /** Events of the user keyspace. */
   readonly userEvents: UserEvents
   /** Runs background work. A feature lists its own in `Feature.controllers`. */
   readonly controllers: Controllers
@@ -41,7 +39,6 @@ export interface Feature {
   readonly services?: readonly Service[]
   /** Handles the feature's frames on session streams, and is notified when sessions open and end. */
   readonly sessions?: SessionFeature
-  /** Served on the HTTP port. */
   readonly routes?: readonly Route[]
   /** Exported at `/metrics`. */
   readonly metrics?: readonly (ScrapedMetric | LabelledReading)[]

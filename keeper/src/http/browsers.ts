@@ -6,9 +6,7 @@ import { isIP } from 'node:net'
 import { hostname } from 'node:os'
 import { isLoopback } from '@keeper/proto/wire'
 
-/** The host names that this port accepts in the `Host` header. */
 export interface KnownHosts {
-  /** The address that the port listens on. */
   readonly listens: string
   /** The values of `--http-host`. */
   readonly names: readonly string[]

@@ -12,7 +12,6 @@ import { challenge, errorAnswer, sendAnswer } from './answer.js'
 import { foreignRequest } from './browsers.js'
 import { isRead, type Route, serveRoute } from './route.js'
 
-/** The providers of the HTTP port's responses. */
 export interface HttpSources {
   /** Undefined when ready; otherwise why not, in one line. */
   notReady(): string | undefined

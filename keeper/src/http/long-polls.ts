@@ -6,7 +6,6 @@ import { Shares } from '../base/shares.js'
 /** Receives the outcome after a change. Returns true if the outcome answers the request, which ends its wait. */
 export type Offer<Outcome> = (outcome: Outcome) => boolean
 
-/** The resource that a request waits on. */
 export interface PollTarget<Outcome> {
   /** Equal for requests that get the same outcome. */
   readonly key: string

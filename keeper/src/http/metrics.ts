@@ -1,7 +1,6 @@
 import { Counter, collectDefaultMetrics, Gauge, type Histogram, Registry } from 'prom-client'
 import { bucketsMs, type Durations } from '../base/durations.js'
 
-/** A metric whose value is read at each Prometheus scrape. */
 export interface ScrapedMetric {
   readonly name: string
   readonly help: string

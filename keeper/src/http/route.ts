@@ -1,5 +1,3 @@
-/** What a feature serves on the HTTP port. */
-
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { KeeperError } from '../base/errors.js'
 import type { Logger } from '../base/logger.js'

@@ -2,7 +2,6 @@
 
 import { type AccessLine, fits, kindOf, type NameKind, type Permission, permissions } from './records/access.js'
 
-/** A warning about one part of the access file. */
 export interface AccessWarning {
   /** Index of the line. */
   readonly line: number
@@ -41,7 +40,6 @@ export function accessWarningsOf(lines: readonly unknown[]): AccessWarning[] {
   })
 }
 
-/** True if the value has the shape of an access line. */
 export function isLine(value: unknown): value is AccessLine {
   const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
   return Array.isArray(may) && Array.isArray(on) && [who, as, ...on].every((one) => typeof one === 'string')

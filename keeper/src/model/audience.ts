@@ -19,7 +19,6 @@ export function matches(when: Selector['labels'], labels: Labels): boolean {
 export const audienceLabels = ({ labels, nobody }: Selector): Record<string, string> =>
   Object.fromEntries(nobody ? [] : Object.entries(labels).map(([label, values]) => [label, [values].flat().join('|')]))
 
-/** True if the config is meant for a process with these labels. */
 export const inAudience = (audience: Selector, labels: Readonly<Record<string, string>>): boolean =>
   !audience.nobody && matches(audience.labels, labels)
 

@@ -20,7 +20,6 @@ export const isCommitId = (text: string): boolean => /^[0-9a-f]{12}$/.test(text)
 export const lackingText = (paths: readonly string[]): string =>
   `git has not brought ${briefList(paths)} of this directory up to its commit: run \`git submodule update --init --recursive\`, or widen the sparse checkout`
 
-/** The most names in the details of an error. */
 export const NAMES_DETAILED = 100
 
 /** The refusal of a checkout that would change or remove the configs `harmed` only because it lacks `paths`. */

@@ -30,7 +30,6 @@ export const diffPart = (kind: DiffKind, fields: Partial<DiffPart>): DiffPart =>
   ...editsOf(fields.hunks ?? []),
 })
 
-/** Counts the removed and the added lines. */
 export function editsOf(hunks: readonly Hunk[]): Pick<DiffPart, 'removed' | 'added'> {
   const count = (mark: string): number =>
     hunks.reduce((sum, { lines }) => sum + lines.filter((line) => line.startsWith(mark)).length, 0)
@@ -44,7 +43,6 @@ export const joined = (diffs: readonly Difference[]): Difference => ({
   skipped: diffs.some(({ skipped }) => skipped),
 })
 
-/** True for a line of a hunk that is removed or added. */
 export const isEdit = (line: string): boolean => line.startsWith(Mark.removed) || line.startsWith(Mark.added)
 
 /** One line or item, safe to display. */
@@ -57,7 +55,6 @@ export interface DiffRow {
   readonly lacksBreak: boolean
 }
 
-/** The rows of each hunk of a part. */
 export function rowsOf({ kind, hunks }: DiffPart): DiffRow[][] {
   const isList = kind === 'list'
   const first = isList ? 0 : 1

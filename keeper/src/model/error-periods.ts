@@ -13,7 +13,6 @@ export interface ErrorPeriod extends RequestCounts {
   readonly toMs: number
 }
 
-/** What a row says of a process's errors. */
 export interface ErrorReport {
   /** `counts` come from the role's `errors`. `shares` are readings of `keeper.errors`, each as a share of one request. */
   readonly kind: 'counts' | 'shares'

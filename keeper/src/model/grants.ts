@@ -35,7 +35,6 @@ export class Grants {
     return everywhere ?? coveringLine(lines, name)
   }
 
-  /** Whether the client has the permission on at least one name. */
   hasSome(permission: Permission): boolean {
     return permission === 'all' ? this.isAdmin : this.#lines.has(permission)
   }

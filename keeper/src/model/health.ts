@@ -58,7 +58,6 @@ export const hasQuorum = ({ nowMs, ledSinceMs }: Moment): boolean => ledSinceMs 
 /** The inputs of health besides the instance's own records. */
 export interface HealthContext extends Moment {
   readonly role: Pick<RoleSpec, 'startMs' | 'slots'>
-  /** The host that the instance is placed on. */
   readonly host: HostRecord | undefined
   /** How the instance's last session ended. */
   readonly ended: Pick<FinalStateRecord, 'endedWallMs' | 'identity'> | undefined
@@ -270,7 +269,6 @@ export function readPossiblyUnhealthy(store: StoreReader, name: string, moment: 
   return paths
 }
 
-/** The unhealthy processes of a role, by instance. */
 export function readUnhealthy(store: StoreReader, name: string, moment: Moment): Map<string, Health> {
   const role = readRole(store, name)
   const paths = readPossiblyUnhealthy(store, name, moment)

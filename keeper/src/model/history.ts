@@ -1,5 +1,3 @@
-/** The history of configs and change sets. */
-
 import { limits } from '../base/limits.js'
 import type { Random } from '../base/random.js'
 import { revisionSuffix } from '../store/keys/key-range.js'
@@ -9,7 +7,6 @@ import type { ChangeSetRecord, HistoryRecord } from './records/config.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange, type TimelineEntry } from './records.js'
 import type { Writes } from './writes.js'
 
-/** The key of a config's history record at a revision. */
 export const historyKey = (namespace: string, name: string, revision: number): Uint8Array =>
   recordKey(namespace, 'history', name, revisionSuffix(revision))
 
@@ -85,5 +82,4 @@ export function writeChangeSet(
   for (const revision of surplus) writes.delete(recordKey(namespace, 'changeset', revisionSuffix(revision)))
 }
 
-/** The id of a new change set. */
 export const newChangeSetId = (random: Random): string => Buffer.from(random.bytes(8)).toString('hex')

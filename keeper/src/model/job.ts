@@ -17,7 +17,6 @@ type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord
 export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
   job?.run ?? { firingWallMs: Math.min(generation, wallMs) }
 
-/** The attempts of the run in progress, on all its hosts. */
 export function attemptsOf(instance: Job): Attempts {
   const { earlier } = runOf(instance.placement)
   const here = attemptsHere(instance)
@@ -31,7 +30,6 @@ export function attemptsOf(instance: Job): Attempts {
   }
 }
 
-/** The attempts on the current host. */
 export function attemptsHere(instance: Job): Attempts {
   const report = currentRun(instance)
   if (!report) return { attempts: 0, failures: 0, reason: '' }

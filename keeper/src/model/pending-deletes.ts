@@ -7,10 +7,8 @@
 import { decodeText, encodeText } from '../base/codec.js'
 import type { StoreReader } from '../store/types.js'
 
-/** The system key of the list. */
 export const PENDING_DELETES_KEY: Uint8Array = encodeText('/_keeper/blob/doomed')
 
-/** The hashes of the blobs that are about to be deleted. */
 export interface PendingDeletes {
   readonly hashes: ReadonlySet<string>
   /** 0: there is no list. */

@@ -1,5 +1,3 @@
-/** Reads the placements of deployed instances. */
-
 import type { StoreReader } from '../store/types.js'
 import type { Labels } from './audience.js'
 import { readRecord, readRecords } from './read.js'
@@ -15,7 +13,6 @@ export interface Placed {
   readonly labels: Labels
   /** The labels that `place.hosts` is compared with: those of its host, and `host`. */
   readonly hostLabels: Labels
-  /** The program that its agent was told to run. */
   readonly program: PlacementRecord['program']
   readonly isJob: boolean
   /** The revision since which it has been placed, on any host and with any program. */

@@ -1,5 +1,3 @@
-/** Reads a process from the store by joining the records of its instance. */
-
 import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
@@ -53,7 +51,6 @@ export interface Process {
 
 export type LiveProcess = Process & { readonly live: InstanceRecord }
 
-/** The kinds of records that `readProcess` joins. */
 export const processKinds = ['instance', 'life', 'stopped', 'placement', 'run', 'restart'] as const
 
 export function readProcess(store: StoreReader, path: string): Process {
@@ -135,7 +132,6 @@ export function isUnmanaged(process: Process): boolean {
 
 export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 'joined'
 
-/** The slot that the process reports holding. */
 export function heldSlotOf({ life }: Process): { readonly number: number; readonly epoch: number } | undefined {
   // A standby still reports the epoch of the slot that it last released.
   if (!life?.epoch || life.state === 'standby' || life.state === 'joined') return undefined

@@ -1,5 +1,3 @@
-/** Reads system records of a store, decoded. */
-
 import { encodeText } from '../base/codec.js'
 import { getOrInsert } from '../base/maps.js'
 import type { KeyValue, StoreReader } from '../store/types.js'
@@ -112,7 +110,6 @@ export const countRecords = (store: StoreReader, namespace: string, kind: Record
 export const readMemberName = (store: StoreReader, id: number): string =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))?.record.name || String(id)
 
-/** True if an operator has run `keeper control pause`. */
 export const isControlPaused = (store: StoreReader): boolean => hasRecord(store, 'paused', 'control')
 
 /** Every namespace that has records, in key order. */

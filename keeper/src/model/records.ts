@@ -71,7 +71,6 @@ export const timelineKinds = [
 ]
 export type TimelineKind = (typeof timelineKinds)[number]
 
-/** One line of the timeline. */
 export interface TimelineEntry {
   readonly kind: TimelineKind
   /** For people, one line, no secrets. */

@@ -12,7 +12,6 @@ import { DEFAULT_NAMESPACE } from './records.js'
 
 const ROLE_FILES = '_keeper/roles/'
 
-/** The name of the config that the file of a role becomes. */
 export const roleFileName = (role: string): string => `${ROLE_FILES}${role}`
 
 /** The role whose file a config is; undefined for any other config. */
@@ -196,7 +195,6 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   }
 }
 
-/** The placeholders of secrets in a program's `env`. */
 export const envPlaceholdersOf = ({ env }: Program): { readonly text: string; readonly name: string }[] =>
   Object.values(env ?? {}).flatMap((value) =>
     Array.from(String(value).matchAll(secretPlaceholder), ([text, name = '']) => ({ text, name })),
@@ -226,7 +224,6 @@ export function decodeRole(config: ConfigRecord | undefined, blob: (hash: string
   return spec
 }
 
-/** What the newest file of a role says. */
 export const readRole = (store: StoreReader, role: string): RoleSpec =>
   decodeRole(readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.record, (hash) => store.blob(hash))
 
@@ -234,7 +231,6 @@ export const readRole = (store: StoreReader, role: string): RoleSpec =>
 export const deployedPaths = (role: string, count: number): string[] =>
   Array.from({ length: count }, (_, number) => `${role}/${role.split('/')[1]}-${number}`)
 
-/** The roles that have or had a file. */
 export const readRoleNames = (store: StoreReader): string[] =>
   readPaths(store, DEFAULT_NAMESPACE, 'config', '_keeper', 'roles').flatMap((config) => roleOfFile(config) ?? [])
 

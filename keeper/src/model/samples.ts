@@ -12,7 +12,6 @@ export type MetricReadings = Readonly<Record<string, Reading>>
 export const runtimeFields = ['heapBytes', 'gcPauseUs', 'goroutines', 'mutexWait'] as const
 export type RuntimeFigures = Readonly<Partial<Record<(typeof runtimeFields)[number], number>>>
 
-/** One sample of a process. */
 export interface Sample extends RuntimeFigures {
   /** In thousandths of a core. */
   readonly cpu: number

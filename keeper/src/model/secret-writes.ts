@@ -10,7 +10,6 @@ import { type Rollout, readRollouts } from './rollout/record.js'
 import { isWaveId } from './waves.js'
 import type { Writes } from './writes.js'
 
-/** The part of the store that a change of a secret reads. */
 export interface SecretsView {
   readonly namespace: string
   readonly revision: number
@@ -27,7 +26,6 @@ export const secretsViewOf = (store: StoreReader, namespace: string): SecretsVie
   rollouts: () => readRollouts(store, namespace),
 })
 
-/** A value of a secret. */
 export interface SealedValue extends Pick<SecretRecord, 'origin' | 'valueId'> {
   readonly sealed: Sealed
 }

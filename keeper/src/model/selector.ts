@@ -47,7 +47,6 @@ export function parseSelector(target: string | Labels): ProcessSelector {
   return { labels: labelsOfPath(target), path: target, withAgents: true }
 }
 
-/** Returns the labels that a role path or an instance path implies. */
 export function labelsOfPath(path: string): Labels {
   const [cluster = '', role = '', ...instance] = path.split('/')
   return { cluster, role, ...(instance.length > 0 && { instance: instance.join('/') }) }

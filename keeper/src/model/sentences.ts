@@ -43,7 +43,6 @@ const numbers: Readonly<Record<string, readonly [field: keyof ProcessCause, fact
   peakMegabytes: ['peakBytes', 1e6],
 }
 
-/** The cause that a sentence of an agent or of `keeper exec` states. */
 export function causeInSentence(sentence: string): ProcessCause {
   for (const [kind, beginning] of Object.entries(beginnings)) {
     const match = beginning?.exec(sentence)

@@ -48,7 +48,6 @@ export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly st
   ...new Set(Object.keys(record.published).map(prefixOf)),
 ]
 
-/** The reads that are needed to find the source of a config. */
 export interface SourcesView {
   /** The source that publishes below a prefix. */
   ownerOf(prefix: string): string | undefined

@@ -19,7 +19,6 @@ import {
 } from './touches/subjects.js'
 import { Values } from './touches/values.js'
 
-/** A process that a change set touches. */
 export interface Touched {
   readonly subject: Subject
   /** `shut-out`, or else the stronger of `byRoleFile` and `byValues`. */

@@ -28,7 +28,6 @@ export const unchanged = (key: Uint8Array, read: { readonly modRevision: number 
   operand: read?.modRevision ?? 0,
 })
 
-/** Collects the operations and compares of one transaction. */
 export class Writes {
   readonly puts: Put[] = []
   readonly deletes: Delete[] = []
@@ -88,7 +87,6 @@ export class Writes {
   }
 }
 
-/** Truncates an entry to the timeline's limits. */
 export const shortEntry = (entry: TimelineEntry): TimelineEntry => ({
   ...entry,
   text: timelineText(entry.text),
@@ -96,7 +94,6 @@ export const shortEntry = (entry: TimelineEntry): TimelineEntry => ({
   ...(entry.names && { names: entry.names.slice(0, limits.eventNamesMax) }),
 })
 
-/** A text as the timeline stores it. */
 export const timelineText = (text: string): string => cut(oneLine(text))
 
 const cut = (text: string): string =>

@@ -42,7 +42,6 @@ export interface MemberOptions {
 
 type Surroundings = 'disk' | 'clock' | 'random' | 'logger' | 'timings' | 'createStore' | 'voters' | 'transport'
 
-/** The options with all defaults filled in. */
 export interface FilledOptions extends Required<Omit<MemberOptions, Surroundings | 'flush'>> {
   readonly flush: FlushPolicy
   /** How long a proposal or a read waits for a leader or an answer. */

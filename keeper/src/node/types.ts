@@ -1,5 +1,3 @@
-/** The interface of a member for the modules above it. */
-
 import type { KeeperError } from '../base/errors.js'
 import type { ProgressState } from '../raft/progress.js'
 import type { ConfChange, MemberId, RaftRole } from '../raft/types.js'
@@ -8,7 +6,6 @@ import type { AppliedEntry, Command, CommandResult, StoreReader } from '../store
 import type { Delays } from './leases/delays.js'
 import type { Topic } from './member/topics.js'
 
-/** Puts commands into the log. */
 export interface Proposer {
   /**
    * Resolves with the command's own outcome once it is applied here (`ok: false` is a refused command, not a failure
@@ -53,7 +50,6 @@ export interface MemberStatus {
   readonly flushedIndex: number
   /** `clean` is normal operation. `recovering`: the member may have lost log entries, and does not vote yet. */
   readonly condition: 'clean' | 'recovering' | 'halted' | 'stopped'
-  /** Why the member is halted. */
   readonly fault?: KeeperError
   readonly logBytes: number
   readonly alarms: readonly Alarm[]
@@ -83,7 +79,6 @@ export interface MemberEntry {
   readonly match?: number
   readonly lag?: number
   readonly state?: ProgressState
-  /** The trouble that the member reports at present. */
   readonly trouble?: Trouble
 }
 
@@ -162,6 +157,5 @@ export interface StartedMember extends Member {
   readonly halted: Promise<void>
   /** Transfers leadership if this member has it, and waits for the new leader. This member may be elected again. */
   handOver(): Promise<void>
-  /** Returns the error that halted the member, if any. */
   failure(): KeeperError | undefined
 }

@@ -11,7 +11,6 @@ interface Shape {
   readonly parts: readonly Part[]
   /** The term must be 0, as in requests that a member forwards to the leader. */
   readonly termless?: true
-  /** A further check for this type of message. */
   readonly also?: (message: Message) => void
 }
 

@@ -119,7 +119,6 @@ function mayVoteFor(raft: Raft, request: Message): boolean {
   return request.type === 'MsgPreVote' && request.term > raft.term
 }
 
-/** A candidate counts a vote. */
 export function handleVoteResponse(raft: Raft, response: Message): void {
   raft.tracker.recordVote(response.from, !response.reject)
   const result = raft.tracker.tallyVotes()

@@ -15,7 +15,6 @@ export function entryBytes(entry: Entry): number {
   return length === 0 ? header : header + 1 + varintBytes(length) + length
 }
 
-/** Sum of entryBytes. */
 export function entriesBytes(entries: readonly Entry[]): number {
   let sum = 0
   for (const entry of entries) sum += entryBytes(entry)

@@ -65,7 +65,6 @@ function includesMember({ confState }: Snapshot, id: MemberId): boolean {
   return [confState.voters, confState.learners, confState.votersOutgoing].some((ids) => ids.includes(id))
 }
 
-/** Passes a proposal on to the leader. */
 export function forwardProposal(raft: Raft, message: Message): StepOutcome {
   if (raft.leader === NONE || raft.config.disableProposalForwarding) return 'dropped'
   raft.send({ ...message, to: raft.leader, from: message.from === NONE ? raft.id : message.from })

@@ -18,6 +18,5 @@ export class RaftLogError extends Error {
   }
 }
 
-/** Is `thrown` a RaftLogError of this kind? */
 export const isLogFault = (thrown: unknown, fault: RaftLogFault): boolean =>
   thrown instanceof RaftLogError && thrown.fault === fault

@@ -200,7 +200,6 @@ export class RawNode {
     return raft.vote !== NONE
   }
 
-  /** Reports the outcome of sending a snapshot to `id`. */
   reportSnapshot(id: MemberId, outcome: 'finished' | 'failed'): void {
     this.#stepOwn('MsgSnapStatus', id, outcome === 'failed')
   }

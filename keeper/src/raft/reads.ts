@@ -2,7 +2,6 @@ import type { Raft } from './raft.js'
 import { broadcastHeartbeat } from './replication.js'
 import { type Message, NONE, type StepOutcome } from './types.js'
 
-/** Returns the context that identifies a read request. */
 const contextOf = (request: Message): Uint8Array => request.entries[0]?.data ?? new Uint8Array()
 
 /** A single voter answers a read at once. Any other leader first confirms with a quorum that it still leads. */
@@ -15,7 +14,6 @@ export function leaderReadIndex(raft: Raft, request: Message): StepOutcome {
   return 'ok'
 }
 
-/** A follower passes a read on to the leader. */
 export function forwardReadIndex(raft: Raft, request: Message): StepOutcome {
   if (raft.leader === NONE) return 'dropped'
   raft.send({ ...request, to: raft.leader, from: request.from === NONE ? raft.id : request.from })

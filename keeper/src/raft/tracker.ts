@@ -3,7 +3,6 @@ import type { Progress } from './progress.js'
 import { jointCommitted, jointVote, type VoteResult } from './quorum.js'
 import type { ConfState, MemberId } from './types.js'
 
-/** The active configuration, each member's progress, and the votes of the current election. */
 export class Tracker {
   config: ConfState
   /** In ascending order of id. */
@@ -24,7 +23,6 @@ export class Tracker {
     this.voters = union(config)
   }
 
-  /** True if there is exactly one voter. */
   get isSingleton(): boolean {
     return this.config.voters.length === 1 && this.config.votersOutgoing.length === 0
   }

@@ -9,7 +9,6 @@ import type { Topic } from '../node/member/topics.js'
 import type { Member } from '../node/types.js'
 import { MemberCall } from './member-call.js'
 
-/** A member's id, as Raft has it. */
 type MemberId = number
 
 export interface Gathered<T> {
@@ -20,7 +19,6 @@ export interface Gathered<T> {
   readonly joining?: number
 }
 
-/** The fields of every row: where its process is connected. */
 export interface MemberRow {
   /** The member with the process's newest stream. */
   readonly member: MemberId

@@ -104,7 +104,6 @@ export interface ControllersOptions extends Actor {
   readonly logger: Logger
 }
 
-/** Runs the controllers of one member. */
 export class Controllers {
   /** Failed rounds since the start, by the name of the controller. */
   readonly failures = new Map<string, number>()
@@ -148,7 +147,6 @@ export class Controllers {
     }
   }
 
-  /** A line for each controller that keeps failing on this member. */
   failingHere(): string[] {
     // All writes fail at a member that refuses them, and its trouble is the problem.
     return this.#options.member.status().trouble?.clients === 'refused' ? [] : [...this.#failing.values()]

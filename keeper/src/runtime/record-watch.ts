@@ -1,5 +1,3 @@
-/** Changes of records, as this member applies them. */
-
 import { ChangeFlag } from '../base/change-flag.js'
 import type { RecordKind } from '../model/records.js'
 import { DEFAULT_NAMESPACE, recordPath } from '../model/records.js'
@@ -68,7 +66,6 @@ export function watchRecords(
   }
 }
 
-/** The changes that a request waits for. */
 export interface AwaitedChanges {
   readonly kinds: readonly RecordKind[]
   readonly concerns: (change: RecordChange) => boolean

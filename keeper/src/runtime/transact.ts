@@ -43,7 +43,6 @@ export const bySystem: By = { principal: 'system' }
 export class Tx extends Writes {
   readonly store: StoreReader
   readonly namespace: string
-  /** The timestamp for the records that this transaction writes. */
   readonly wallMs: number
   /** Lease grants, which run before the writes. The lease revocations in `revokes` run after them. */
   readonly grants: Operation[] = []
@@ -90,7 +89,6 @@ export class Tx extends Writes {
     else this.delete(key)
   }
 
-  /** Adds entries to the timeline. */
   note(...entries: readonly TimelineEntry[]): void {
     this.addToTimeline(this.namespace, this.wallMs, ...entries)
   }

@@ -38,6 +38,5 @@ export function ledgerStatusOf(
 
 const rank = new Map(statuses.map((status, at) => [status, at]))
 
-/** Returns the worse of two statuses. */
 export const worse = (a: LedgerStatus, b: LedgerStatus): LedgerStatus =>
   (rank.get(a) ?? 0) <= (rank.get(b) ?? 0) ? a : b

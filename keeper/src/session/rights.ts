@@ -6,7 +6,6 @@ import { KeeperError } from '../base/errors.js'
 import { certificateRejection } from '../base/tls.js'
 import type { AccessLine, Permission } from '../model/records/access.js'
 
-/** The principal of an unauthenticated client. */
 export const ANONYMOUS = 'anonymous'
 
 /** In a permission check, the name or folder that covers all names. */
@@ -50,7 +49,6 @@ export interface Rights {
   onChange(listener: () => void): () => void
 }
 
-/** The credentials that a client presents. */
 export interface Proof {
   readonly socket: Socket
   /** True if the port asks for client certificates. */
@@ -106,7 +104,6 @@ export const openGate: Gate = {
 export const certificateRefusal = (reason: string): KeeperError =>
   new KeeperError('E_TLS', `this keeper does not take the client’s certificate: ${reason}`)
 
-/** The token of an `Authorization` header. */
 export const bearerToken = (header: string | undefined): string | undefined =>
   /^Bearer +(\S+) *$/i.exec(header ?? '')?.[1]
 

@@ -116,7 +116,6 @@ export interface LedgerChange {
   readonly all: boolean
 }
 
-/** One live process. */
 export interface InstanceEntry {
   readonly namespace: string
   readonly identity: ProcessIdentity

@@ -17,7 +17,6 @@ export interface Stores {
   readonly state: RawDb
 }
 
-/** The result of examining a data folder. */
 export interface FolderFindings {
   readonly mark: Mark
   /** The slot of the mark file that holds `mark`. */

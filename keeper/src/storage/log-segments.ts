@@ -13,7 +13,6 @@ import {
 } from './segment-records.js'
 import type { RawLog, RawSegment } from './types.js'
 
-/** A segment with records in it. */
 type UsedSegment = RawSegment & { readonly header: SegmentHeader }
 
 /** A buffer that grew beyond this size is not reused. */
@@ -62,7 +61,6 @@ export class LogSegments {
     this.#link = end?.link ?? 0
   }
 
-  /** True if the entries fit into the current segment. */
   fits(entries: NewRecord['entries']): boolean {
     return this.#current !== undefined && this.#at + recordBytesMax(entries) <= this.#current.bytes
   }

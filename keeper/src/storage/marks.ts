@@ -57,7 +57,6 @@ export interface Redo {
 export const redoneEntries = ({ bytes, count, chainBefore }: Redo): readonly Entry[] =>
   readEntries(bytes, count, chainBefore)?.entries ?? []
 
-/** The mark of a new folder. */
 export const emptyMark: Mark = {
   number: 0,
   head: { sequence: 0, epoch: 0, hardState: { term: 0, vote: 0, commit: 0 }, lastIndex: 0, chain: 0 },
@@ -70,7 +69,6 @@ const KEY_SUM = crc32(KEY)
 /** Bytes of a slot that entries may take; the rest is for everything else in a mark. */
 const REDO_BYTES_MAX = MARK_SLOT_BYTES - 8 * 1024
 
-/** True if the entries fit into a slot of the mark file. */
 export const fitsMark = (entries: readonly Entry[]): boolean =>
   entries.reduce((bytes, entry) => bytes + entry.data.length + ENTRY_HEADER_BYTES, 0) <= REDO_BYTES_MAX
 

@@ -66,7 +66,6 @@ export function readSegmentHeader(bytes: Uint8Array, number: number): SegmentHea
 export const recordBytesMax = (entries: readonly Entry[]): number =>
   entries.reduce((bytes, { data }) => bytes + data.length + ENTRY_HEADER_BYTES, PREFIX_BYTES + TAIL_BYTES_MAX)
 
-/** One append, to be written. */
 export interface NewRecord {
   readonly head: Omit<LogHead, 'chain'>
   /** Checksum of the entry before the first. */
@@ -76,7 +75,6 @@ export interface NewRecord {
   readonly link: number
 }
 
-/** The result of encoding an append. */
 export interface WrittenRecord {
   /** Checksum of the record. It is the `link` of the next record. */
   readonly sum: number

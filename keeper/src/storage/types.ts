@@ -26,7 +26,6 @@ export interface RawDb {
     options: { sync: boolean },
   ): Promise<void>
   get(key: Uint8Array): Promise<Uint8Array | undefined>
-  /** A synchronous `get`. */
   getSync(key: Uint8Array): Uint8Array | undefined
   /** The values in the order of `keys`, from one consistent view. */
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]>
@@ -44,7 +43,6 @@ export interface RawDb {
   close(): Promise<void>
 }
 
-/** A file of the log, by its number. */
 export interface RawSegment {
   readonly number: number
   /** Its size, which no write changes. */
@@ -81,7 +79,6 @@ export const MARK_SLOT_BYTES = 64 * 1024
 export interface RawDisk {
   /** Takes the folder's lock. Rejects with E_DATA_LOCKED. */
   open(): Promise<void>
-  /** The database of the state. */
   state(): Promise<RawDb>
   log(): Promise<RawLog>
   /** The side file's bytes; undefined if there is none. */
@@ -162,7 +159,6 @@ export interface SnapshotView {
   readonly index: number
   readonly term: number
   readonly confState: ConfState
-  /** Number of records. */
   readonly count: number
   /** The verified records in key order. Iterate only once. Rejects with E_CORRUPT at the end if some are missing. */
   readonly records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
@@ -175,7 +171,6 @@ export interface StagedSnapshot {
   discard(): Promise<void>
 }
 
-/** Free space on a member's disk. */
 export interface DiskSpace {
   readonly freeBytes: number
   /** True if so little is free that writes that grow the store should be refused. */

@@ -12,7 +12,6 @@ import { editTree, endTreeSession, executeTree } from './tree/actions.js'
 import type { TreeCommandResult } from './tree/types.js'
 import type { CommandBody, Keyspace } from './types.js'
 
-/** Values from the entry that contains the command. */
 export interface EntryContext {
   readonly index: number
   readonly term: number
@@ -112,7 +111,6 @@ export function execute(
   return outcome
 }
 
-/** Returns the keyspace whose revision is reported in the command's result. */
 export const keyspaceOf = (body: CommandBody): Keyspace => ('keyspace' in body ? body.keyspace : 'system')
 
 /** True if the command may write. Only such commands are deduplicated. */

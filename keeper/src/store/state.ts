@@ -35,7 +35,6 @@ const META_KEY = Buffer.of(META)
 const META_TABLE = 0
 const EMPTY = Buffer.alloc(0)
 
-/** One keyspace with its history. */
 export interface Side {
   readonly keyspace: KeyspaceState
   readonly history: History
@@ -53,7 +52,6 @@ interface SideMeta {
 
 const freshSide: SideMeta = { revision: 1, compacted: 0, metered: { total: 0, base: 0, marked: 0 }, collected: 0 }
 
-/** What the tables of a state share. */
 interface Shared {
   readonly reader: StateReader
   readonly tables: Tables

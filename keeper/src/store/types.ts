@@ -268,7 +268,6 @@ export interface StateReader {
   }): AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
-/** A piece of a composed blob, and its size. */
 export interface BlobPiece {
   readonly hash: string
   readonly bytes: number

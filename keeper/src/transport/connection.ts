@@ -102,7 +102,6 @@ export class PeerConnection {
     this.#handleClose()
   }
 
-  /** Sends the error to the peer, then closes the connection. */
   refuse(thrown: unknown): void {
     if (this.#isClosed) return
     this.#error ??= asKeeperError(thrown)

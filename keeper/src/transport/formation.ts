@@ -8,14 +8,12 @@ import type { MemberId } from '../raft/types.js'
 import { askAddress } from './dial.js'
 import type { PeerListener } from './peer-listener.js'
 
-/** A founding member of a new cluster. */
 export interface Founder {
   readonly id: MemberId
   readonly name: string
   readonly peer: string
 }
 
-/** A founding member and its data folder. */
 export interface KnownFounder extends Founder {
   readonly folder: string
 }
@@ -28,7 +26,6 @@ export interface Formed {
   readonly lostDisk: boolean
 }
 
-/** Options of `findCluster`. */
 export interface FormationOptions {
   readonly own: KnownFounder
   /** All members, this one among them. */
@@ -37,7 +34,6 @@ export interface FormationOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly tls?: Certificates | undefined
-  /** Timeout of one request. */
   readonly timeoutMs?: number | undefined
   /** Called after each round with the names of members that did not answer. */
   readonly onWaiting?: ((names: readonly string[]) => void) | undefined

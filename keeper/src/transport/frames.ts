@@ -28,7 +28,6 @@ export type PeerFrameKind = (typeof frameKinds)[number]
 const HEADER = 9
 const numbers = new Map(frameKinds.map((kind, at) => [kind, at]))
 
-/** A whole frame around a body. */
 export function frame(kind: PeerFrameKind, body: Uint8Array): Buffer {
   const bytes = Buffer.allocUnsafe(HEADER + body.length)
   bytes.set(body, HEADER)

@@ -98,7 +98,6 @@ export function readWelcome(body: Uint8Array): Welcome {
   return next === undefined ? welcome : { ...welcome, next: readNatural(next, 'next') }
 }
 
-/** The error that the other side refused with. */
 export function readRefusal(body: Uint8Array): KeeperError {
   const { code, message } = fields(body)
   const known = typeof code === 'string' && isErrorCode(code) ? code : 'E_UNAVAILABLE'

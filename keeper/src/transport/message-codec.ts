@@ -205,7 +205,6 @@ const kinds: readonly Kind[] = [
   'renewDelayed',
 ]
 
-/** Appends a message's kind and body. */
 export function writePeerMessage<K extends Kind>(writer: ByteWriter, message: Of<K>): void {
   writer.byte(kinds.indexOf(message.kind))
   const codec: Codec<K> = codecs[message.kind as K]

@@ -17,7 +17,6 @@ export interface OutboundParts {
   lost(): void
   /** Called when a dial failed or messages were dropped. */
   unreachable(): void
-  /** Called with the error of a failed dial. */
   refused(error: KeeperError): void
 }
 
@@ -164,7 +163,6 @@ export class Outbound {
   }
 }
 
-/** Encodes the messages as one frame. */
 function encode(messages: readonly PeerMessage[]): Buffer {
   const writer = new ByteWriter(sizeOf(messages))
   writer.raw(emptyHeader)

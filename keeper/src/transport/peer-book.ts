@@ -14,7 +14,6 @@ export interface PeerEntry {
 export class PeerBook {
   readonly #entries = new Map<MemberId, PeerEntry>()
 
-  /** Adds or updates entries. */
   learn(entries: readonly PeerEntry[]): void {
     for (const entry of entries) this.#entries.set(entry.id, { ...this.#entries.get(entry.id), ...entry })
   }

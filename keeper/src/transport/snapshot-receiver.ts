@@ -24,7 +24,6 @@ export class SnapshotReceiver {
   #connection: PeerConnection | undefined
   /** Chunks that have arrived and wait for the disk writer. */
   #arrived: (readonly StateRecord[])[] = []
-  /** The number of the next chunk to arrive. */
   #next = 0
   /** The number of the next chunk for the disk writer. Chunk 0 is the MsgSnap, so the records start at chunk 1. */
   #nextToWrite = 1
@@ -45,7 +44,6 @@ export class SnapshotReceiver {
     return this.#next
   }
 
-  /** Starts or resumes the transfer on this connection. */
   attach(connection: PeerConnection): void {
     this.#cancelWait()
     this.#connection?.close(new KeeperError('E_CONNECTION', 'the snapshot goes on over another connection'))

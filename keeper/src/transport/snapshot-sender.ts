@@ -29,7 +29,6 @@ export class SnapshotSender {
   #isComplete = false
   /** The time of the last acknowledgement, or of the start. */
   #ackedAt: MonotonicMs
-  /** The receiver's error, if it refused the snapshot. */
   #refusal: KeeperError | undefined
   #wake: () => void = () => {}
 

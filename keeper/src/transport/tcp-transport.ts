@@ -16,7 +16,6 @@ import { SnapshotReceiver } from './snapshot-receiver.js'
 import { SnapshotSender } from './snapshot-sender.js'
 import type { PeerMessage, PeerReceiver, StateRecord, Transport } from './types.js'
 
-/** The identity that this member presents to its peers. */
 export interface OwnIdentity {
   readonly clusterId: string
   readonly id: MemberId
@@ -38,13 +37,11 @@ export interface TcpTransportOptions {
   readonly electionTimeoutMs?: number | undefined
   /** A member's peer address; undefined if unknown. */
   readonly addressOf: (id: MemberId) => string | undefined
-  /** A member's name, for log messages. */
   readonly nameOf?: (id: MemberId) => string | undefined
   /** Throws the error with which to refuse a peer that may not connect. */
   readonly admit: (hello: Hello) => void
   /** Throws E_FRAME_GARBAGE for an invalid Raft message. */
   readonly check: (message: Message) => void
-  /** A member refused this one. */
   readonly onRefused?: (by: MemberId, error: KeeperError) => void
 }
 
@@ -57,7 +54,6 @@ export class TcpTransport implements Transport {
   readonly #snapshots = new Map<string, SnapshotReceiver>()
   /** Each sender's last superseded snapshot transfer. That transfer must not resume and displace the newer one. */
   readonly #superseded = new Map<MemberId, string>()
-  /** The addresses that members announced in their hellos. */
   readonly #announcedAddresses = new Map<MemberId, string>()
   /** The members whose newest greeting named no release. */
   readonly #unnamed = new Set<MemberId>()

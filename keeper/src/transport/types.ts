@@ -6,7 +6,6 @@
 import type { KeeperError } from '../base/errors.js'
 import type { MemberId, Message } from '../raft/types.js'
 
-/** A message between members. */
 export type PeerMessage =
   | { readonly kind: 'raft'; readonly message: Message }
   /** Commands for the leader of `term`: an encoded CommandBatch. The leader sets its timestamp and seed. */

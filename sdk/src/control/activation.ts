@@ -1,14 +1,10 @@
-/** One active period of a process, and the holds on its slot. */
-
 import type { Runtime } from '../runtime.js'
 import { Hold, type HoldOptions, type SessionLease } from './hold.js'
 import { type RolePolicy, slotEndsAtMs, stopEndsAtMs } from './role-policy.js'
 import type { Slot } from './types.js'
 
-/** A slot as the keepers assign it. */
 export type SlotAssignment = Pick<Slot, 'number' | 'epoch' | 'of'>
 
-/** A slot as its holder sees it. */
 export type HeldSlot = Hold & Slot
 
 /** Lasts from the call of `start` until it has failed or `stop` has ended. */
@@ -23,7 +19,6 @@ export interface Activation {
 export interface ActivationDeps {
   readonly runtime: Runtime
   readonly lease: SessionLease
-  /** Returns the role's current policy. */
   policy(): RolePolicy
   /** Called once, when the slot is lost or released. */
   onSlotEnd(epoch: number): void

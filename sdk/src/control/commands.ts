@@ -39,7 +39,6 @@ export interface CommandsDeps {
   readonly runtime: Runtime
   /** Sends an answer on the live stream. Without a stream it is dropped, and the keepers resend the command. */
   answer(ack: CommandAck): void
-  /** The list of served commands changed. */
   changed(): void
 }
 

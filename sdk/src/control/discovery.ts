@@ -41,7 +41,6 @@ function endWaits({ waits }: RoleSubscription, error?: KeeperClientError): void 
   for (const end of [...waits.keys()]) end(error)
 }
 
-/** Keeps the instance lists of the roles that this process has subscribed to. */
 export class Discovery {
   readonly #deps: DiscoveryDeps
   readonly #followed = new Map<string, RoleSubscription>()

@@ -34,7 +34,6 @@ interface Handler {
 /** The newest received attempt of a task. A task is a keeper's request to run the handlers for an event. */
 interface Attempt {
   readonly attempt: number
-  /** The id of the event. */
   readonly id: string
   /** The handlers that have completed its event. */
   readonly done: Set<Handler>
@@ -51,7 +50,6 @@ export interface HandlersDeps {
   choosable(role: string): Promise<readonly Instance[]>
 }
 
-/** Strategies, event handlers and schedules of this process. */
 export class Handlers {
   readonly #deps: HandlersDeps
   readonly #strategies = new Map<string, Strategy>()

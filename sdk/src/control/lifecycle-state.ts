@@ -3,7 +3,6 @@
 import type { Activation } from './activation.js'
 import type { Life, LifeState, StartTask } from './types.js'
 
-/** The callbacks that were given to `run`. */
 export type Callbacks = Life<StartTask>
 
 /** The data of the states from the call of `start` to the end of `stop`. */
@@ -32,7 +31,6 @@ export type LifecycleState =
   /** `reason` is set while the process waits for a `start` that timed out. */
   | (Working & { readonly name: 'stopping'; readonly reason: string })
 
-/** The state as the keepers know it. */
 export const reportedStateOf = ({ name }: LifecycleState): LifeState => (name === 'resumed' ? 'active' : name)
 
 export const activationOf = (state: LifecycleState): Activation | undefined =>

@@ -19,7 +19,6 @@ import { StartRetry } from './start-retry.js'
 import { type Ending, runTask, type TaskOutcome, within } from './task.js'
 import type { LifeState, Slot } from './types.js'
 
-/** The lifecycle state that this process reports to the keepers. */
 export interface LifeReport {
   readonly state: LifeState
   /** The epoch of the slot that it holds; in `standby`, of the slot that it released last. */
@@ -120,7 +119,6 @@ export class Lifecycle {
     this.#advance()
   }
 
-  /** Takes a new assignment from the keepers. */
   assigned(assignment: Assignment__Output): void {
     this.#desired.assigned(assignment)
     const { slot } = this
@@ -333,7 +331,6 @@ export class Lifecycle {
     if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `${name} failed: ${outcome.reason}`)
   }
 
-  /** Runs one callback, with the timeout that the role's policy gives it. */
   #call(name: keyof Callbacks, controller: AbortController, callbacks: Callbacks, slot?: Slot): Promise<TaskOutcome> {
     return runTask(this.#deps.runtime, (task) => callbacks[name]?.({ ...task, ...(slot && { slot }) }), {
       limitMs: this.policy[`${name}Ms`],

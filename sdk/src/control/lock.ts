@@ -24,7 +24,6 @@ export class Locks {
     this.#deps = deps
   }
 
-  /** Does this process hold a lock, or wait for one? */
   get areUsed(): boolean {
     return this.#queueTails.size > 0
   }

@@ -11,7 +11,6 @@ export class StartRetry {
   #firstAtMs = 0
   #cancelTimer: CancelTimer | undefined
 
-  /** `onDue` is called at the end of each pause. */
   constructor(runtime: Runtime, onDue: () => void) {
     this.#runtime = runtime
     this.#onDue = onDue

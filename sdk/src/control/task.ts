@@ -2,7 +2,6 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Task } from './types.js'
 
-/** How a callback ended. */
 export type Ending =
   | { readonly kind: 'done'; readonly result: unknown }
   | { readonly kind: 'failed'; readonly reason: string; readonly code?: string }

@@ -1,5 +1,3 @@
-/** The public types of lifecycle, commands, discovery, locks and strategies. */
-
 /** The context of a lifecycle callback or a command handler. */
 export interface Task {
   /** Aborts when the callback times out or is cancelled, or when the instance is no longer active. */

@@ -3,7 +3,6 @@ import { limits } from '../limits.js'
 
 const acksPerFrame = 64
 
-/** Splits acks into frames that a keeper accepts. */
 export function* framesOf(acks: readonly Ack[]): Generator<Ack[]> {
   let [frame, bytes]: [Ack[], number] = [[], 0]
   for (const ack of acks) {

@@ -12,7 +12,6 @@ import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { Outstanding, Pending, type RequestsHost } from './outstanding.js'
 
-/** The options of a call. */
 export interface MethodOptions<M extends Method> {
   readonly signal?: AbortSignal | undefined
   /** Receives each result before the last one. */
@@ -27,7 +26,6 @@ export interface MethodOptions<M extends Method> {
   readonly barrier?: boolean
 }
 
-/** A request, or a function that builds it for each attempt. */
 export type RequestOf<M extends Method> = Plain.Requests[M] | (() => Plain.Requests[M])
 
 /** As `Calls.call`. */

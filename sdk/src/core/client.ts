@@ -168,7 +168,6 @@ export class Client {
     }
   }
 
-  /** Begins to connect. */
   start(): void {
     this.session.start(this.#clusterId)
   }

@@ -31,7 +31,6 @@ export interface ConfigSetDeps {
   goodChanged(): void
 }
 
-/** What the configs need of the `Swapper`. */
 export interface Swapping {
   /** As `Readiness.opened`. */
   opened(entry: Entry): void
@@ -39,7 +38,6 @@ export interface Swapping {
   track(entries: readonly Entry[]): Done
 }
 
-/** The configs of one process: its subscriptions, their values, and their listeners. */
 export class ConfigSet {
   readonly #deps: ConfigSetDeps
   readonly #entries = new Map<string, Entry>()
@@ -161,7 +159,6 @@ export class ConfigSet {
     for (const entry of this.#entries.values()) entry.fail(reason)
   }
 
-  /** The configs for which a call waits. */
   waiting(): Entry[] {
     return [...this.#entries.values()].filter((entry) => entry.waiters.size > 0)
   }

@@ -1,5 +1,3 @@
-/** The state of the connection to the keepers, and the callbacks that watch it. */
-
 import { type KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
@@ -40,7 +38,6 @@ export interface ConnectionTrackerDeps {
   revision(): Connection['revision']
 }
 
-/** Keeps the state of one client's connection, and calls the callbacks when it changes. */
 export class ConnectionTracker {
   readonly #deps: ConnectionTrackerDeps
   readonly #listeners = new Set<ConnectionCallback>()

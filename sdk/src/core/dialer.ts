@@ -7,7 +7,6 @@ import type { SessionDeps } from './session-deps.js'
 import { waitWhileResponsive } from './timeouts.js'
 
 export interface DialerDeps extends Pick<SessionDeps, 'runtime' | 'transport' | 'endpoints' | 'hasPendingRequest'> {
-  /** Called for each hello that is sent. */
   hello(): Hello
   /** Events of the chosen stream. */
   onFrame(frame: ServerFrame__Output): void
@@ -43,7 +42,6 @@ export class Dialer {
   #cancelDialMore = none
   /** Attempts that timed out since the last stable stream. */
   #unanswered = 0
-  /** When the newest hello was sent. */
   #helloSentAtMs = 0
   /** The time of the last `queued` frame, or else of the dialer's creation. */
   #progressAtMs: number
@@ -86,7 +84,6 @@ export class Dialer {
     return this.#chosen?.stage === 'queued' && this.#now() - this.#progressAtMs < limits.busyAfterQueueMs
   }
 
-  /** Begins an attempt. */
   start(): void {
     this.#isConnecting = true
     this.#sendHello(this.#dial(this.#deps.endpoints.next()))

@@ -18,7 +18,6 @@ export class EndpointRing {
     this.#lastGood = lastGood !== undefined && this.#configured.includes(lastGood) ? lastGood : undefined
   }
 
-  /** The number of known endpoints, configured or learned. */
   get size(): number {
     return this.#all().length
   }
@@ -51,7 +50,6 @@ export class EndpointRing {
     if (fit.length > 0) this.#learned = fit.slice(0, limits.endpointsMax)
   }
 
-  /** Adds to the learned endpoints. */
   learnMore(endpoints: readonly string[]): void {
     this.learn([...new Set([...endpoints, ...this.#learned])])
   }
@@ -69,7 +67,6 @@ export class EndpointRing {
   }
 }
 
-/** Returns a shuffled copy. */
 function shuffled(items: readonly string[], unit: () => number): string[] {
   const left = [...items]
   const out: string[] = []

@@ -30,7 +30,6 @@ const noValue = { revision: 0, hash: '-' } as const
 
 let nextSubscription = 1
 
-/** The state of one subscribed config. */
 export class Entry {
   readonly name: string
   readonly validators = new Validators()
@@ -40,7 +39,6 @@ export class Entry {
   wanted = 0
   /** Identifies the current subscription. A new number makes the client subscribe again. */
   subscription = nextSubscription++
-  /** The error with which a keeper refused the subscription. */
   refusal: KeeperClientError | undefined
   /** The value that the process runs with. */
   held: ConfigVersion | undefined

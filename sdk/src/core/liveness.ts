@@ -20,7 +20,6 @@ export function nextHeartbeatMs(intervalMs: number, { isHolding, ttlMs, sinceCon
   return Math.min(intervalMs, ttlMs / (isLate ? limits.lateBeatsPerTtl : limits.holderBeatsPerTtl))
 }
 
-/** The inputs of the heartbeat timeout, besides the lease. */
 export interface TimeoutInputs {
   /** The timeout that the keeper requests for a process with a pending call. */
   readonly silenceMs: number
@@ -30,7 +29,6 @@ export interface TimeoutInputs {
   readonly slowestMs: number
   /** A call is pending. */
   readonly hasPendingRequest: boolean
-  /** There are other endpoints to try. */
   readonly hasOthers: boolean
 }
 

@@ -23,7 +23,6 @@ export class Outbox {
     this.#deps = deps
   }
 
-  /** Queues an ack for the next flush. */
   ack(ack: Ack): void {
     this.#acks.push(ack)
     this.flushSoon()

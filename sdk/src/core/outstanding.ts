@@ -56,7 +56,6 @@ export interface RequestsHost {
 /** The hooks for one kind of request. */
 interface Framing<Request> {
   sendAgain(request: Request): void
-  /** The request was answered or has failed. */
   ended(request: Request): void
 }
 

@@ -5,7 +5,6 @@ import type { ConfigVersion } from './config-version.js'
 import type { Entry } from './entry.js'
 import type { FeedDeps } from './feed.js'
 
-/** How the callbacks of a push, or an `initial` callback, have ended. */
 export type CallbacksEnd = 'completed' | 'failed' | 'given up'
 
 /** Configs that came together, and so become good together. Pushes that share a config share a probation. */

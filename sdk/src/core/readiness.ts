@@ -11,7 +11,6 @@ export interface ReadinessDeps {
   readonly runtime: Runtime
   /** The role's time limit for a start. */
   startMs(): number
-  /** Whether a callback runs for the config. */
   isBusy(entry: Entry): boolean
   /** As `Acks.values`. */
   report(entries: readonly Entry[]): void

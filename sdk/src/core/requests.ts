@@ -49,7 +49,6 @@ export class Requests {
     })
   }
 
-  /** Whether any request waits for an answer. */
   get waiting(): boolean {
     return this.#open.pending.size > 0
   }

@@ -15,7 +15,6 @@ export interface SessionDeps {
   /** Builds the hello, without the session's id and secret. */
   hello(): Hello
   onWelcome(welcome: Welcome__Output, endpoint: string): void
-  /** A welcomed stream was lost. */
   onDisconnect(error: KeeperClientError): void
   /** An attempt ended without welcome. */
   onFailed(error: KeeperClientError): void
@@ -26,7 +25,6 @@ export interface SessionDeps {
   /** `isAnnounced` is the result of `beforePush`. */
   onPush(push: Push__Output, clusterId: string, isAnnounced: boolean): void
   onFrame(frame: ServerFrame__Output): void
-  /** Whether a request or call is pending. */
   hasPendingRequest(): boolean
   /** Whether this process holds or waits for a slot or lock, which it loses at `aliveUntilMs`. */
   isHolding(): boolean

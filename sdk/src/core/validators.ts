@@ -17,7 +17,6 @@ const keptMax = 16
 /** Calls the `release` function of `endWith` when a `Config` is garbage-collected. */
 const inUse = new FinalizationRegistry<() => void>((release) => release())
 
-/** The validators that callers have registered for one config. */
 export class Validators {
   /** Oldest first. Each validator has a reference count for each `Keeper` that registered it. */
   readonly #all = new Map<Validate, Map<object, number>>()

@@ -41,7 +41,6 @@ export class Withheld {
     this.#sets.set(set, cancel)
   }
 
-  /** Drops the sets that pass the test, and returns them. */
   drop(passes: (changes: Changes) => boolean): RefusedSet[] {
     const dropped = this.sets.filter(({ changes }) => passes(changes))
     for (const set of dropped) {

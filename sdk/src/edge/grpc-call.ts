@@ -27,7 +27,6 @@ export const GrpcStatus = {
   unavailable: 14,
 } as const
 
-/** How a call ended. */
 export interface CallOutcome {
   readonly status: number
   readonly message: string

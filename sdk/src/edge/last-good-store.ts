@@ -63,7 +63,6 @@ function withoutSecrets(memory: Memory, log: Logger, warned: Set<string>): Memor
   return { ...memory, good }
 }
 
-/** A store that saves nothing. */
 export const noStore: LastGoodStore = { load: async () => undefined, save: async () => {} }
 
 /** A readable file name. A hash keeps it unique when names have special characters. */

@@ -55,7 +55,6 @@ export class MessageReader {
   }
 }
 
-/** A message is malformed or too large. */
 export class MessageFault extends Error {
   readonly kind: 'garbage' | 'tooLarge'
 
@@ -65,7 +64,6 @@ export class MessageFault extends Error {
   }
 }
 
-/** A message with its prefix. */
 export function prefixed(message: Uint8Array): Buffer {
   const framed = Buffer.allocUnsafe(PREFIX_BYTES + message.length)
   framed[0] = 0

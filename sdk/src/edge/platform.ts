@@ -17,7 +17,6 @@ export function platformOf(name: NodeJS.Platform): Platform {
   return { sockets: name === 'linux' ? 'abstract' : 'file', hasFileModes: true, syncsFolders: true }
 }
 
-/** The platform of this process. */
 export const platform: Platform = platformOf(process.platform)
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */

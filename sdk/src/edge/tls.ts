@@ -30,7 +30,6 @@ export class TlsDiagnosis {
     this.#files = files
   }
 
-  /** Notes that an endpoint has responded. */
   markReachable(endpoint: string): void {
     this.#good.add(endpoint)
   }

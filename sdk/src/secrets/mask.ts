@@ -129,7 +129,6 @@ function uncoloured(text: string): { readonly plain: string; originalIndexOf(at:
 
 const reversed = (text: string): string => Buffer.from(text, 'latin1').reverse().toString('latin1')
 
-/** Finds and masks the secrets of one process. */
 export class Mask {
   /** The length of the longest form of any secret. */
   readonly longestBytes: number

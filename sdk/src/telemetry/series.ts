@@ -23,7 +23,6 @@ function keyOf({ labels = {} }: PromValue, boundLabel: string | undefined): stri
   return key
 }
 
-/** Groups the values by their labels. */
 export function seriesOf(type: 'counter' | 'histogram', values: readonly PromValue[]): Map<string, Counts> {
   const boundLabel = type === 'histogram' ? 'le' : undefined
   const all = new Map<string, Counts>()

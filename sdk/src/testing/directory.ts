@@ -6,7 +6,6 @@ import { invalidArgument } from '../arguments.js'
 import type { Labels } from '../control/types.js'
 import { limits } from '../limits.js'
 
-/** What a config directory holds for one process. */
 export interface DirectoryConfigs {
   /** The configs that the process gets. */
   readonly values: readonly (readonly [name: string, value: unknown])[]

@@ -11,7 +11,6 @@ export interface OpenCall<M extends Method> {
   readonly body: Plain.Requests[M]
   /** Aborts when the process cancels it, or its stream ends. */
   readonly signal: AbortSignal
-  /** Sends a part of the answer. */
   send(part: Plain.Responses[M]): void
 }
 
@@ -19,7 +18,6 @@ type Serve<M extends Method> = (call: OpenCall<M>) => Promise<Plain.Responses[M]
 
 export type Methods = { readonly [M in Method]?: Serve<M> }
 
-/** The calls of one stream. */
 export class MemoryCalls {
   readonly #methods: Methods
   readonly #peer: Peer

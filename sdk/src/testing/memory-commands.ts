@@ -37,7 +37,6 @@ export interface MemoryCommandsDeps {
   readonly events: MemoryEvents
 }
 
-/** Commands between processes, and between a test and a process. */
 export class MemoryCommands {
   /** By the name of a command: what the test answers in place of the processes. */
   readonly replies = new Map<string, Reply>()
@@ -50,7 +49,6 @@ export class MemoryCommands {
     this.#deps = deps
   }
 
-  /** Serves `command.run`. */
   async run({ process, body, send }: OpenCall<'command.run'>): Promise<void> {
     const isNewCall = this.#commands.get(body.id)?.call !== body.call
     if (isNewCall) this.#applyRateLimit(process)

@@ -52,7 +52,6 @@ interface Subscribed {
   readonly pending: number
 }
 
-/** Configs, subscriptions and acks. */
 export class MemoryConfigs {
   readonly acks: TestAck[] = []
   /** By config name: the error code with which subscriptions are refused. */

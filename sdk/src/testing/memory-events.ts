@@ -31,7 +31,6 @@ const minuteMs = 60_000
 /** Pauses longer than this do not keep Node alive, because a handler may fail for ever. */
 const awaitedPauseMsMax = 4_000
 
-/** Whether a process has a handler for an event. */
 export const handles = ({ events }: Pick<Served, 'events'>, event: Plain.EventFilter): boolean =>
   // A filter without a role matches every role.
   events.some(({ kind, role = event.role }) => kind === event.kind && role === event.role)

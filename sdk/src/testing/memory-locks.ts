@@ -2,7 +2,6 @@ import type { OpenCall } from './memory-calls.js'
 import { checkLockName } from './names.js'
 import type { Process, Processes } from './processes.js'
 
-/** Locks, held by sessions. */
 export class MemoryLocks {
   readonly #processes: Processes
   readonly #holders = new Map<string, { readonly process: Process; readonly epoch: number }>()

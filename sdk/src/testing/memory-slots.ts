@@ -5,7 +5,6 @@ import type { Peer } from './memory-transport.js'
 import type { Process, Processes } from './processes.js'
 import type { RoleFile } from './role-files.js'
 
-/** A slot that a test gives. */
 export interface TestSlot {
   readonly slot: number
   /** Default: greater than all before. */

@@ -3,14 +3,12 @@ import { type ClientFrame__Output, clientFrame, type ServerFrame, serverFrame } 
 import { KeeperClientError } from '../errors.js'
 import type { StreamEvents, Transport } from '../transport.js'
 
-/** The keeper's end of a stream. */
 export interface Peer {
   send(frame: ServerFrame): void
   /** Ends the stream; with an error, as a broken one. */
   end(error?: KeeperClientError): void
 }
 
-/** What the keeper does with a stream's frames. */
 export interface PeerHandler {
   /** The connection gets no response, as if the host were unreachable. */
   readonly isUnreachable?: boolean

@@ -9,7 +9,6 @@ export const unsupported = (feature: string): KeeperClientError =>
     { feature },
   )
 
-/** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: unknown): Status =>
   error instanceof KeeperClientError
     ? {

@@ -25,7 +25,6 @@ export class ScriptedKeeper {
   readonly keeper: Keeper
   /** How often the content of the last-good file has changed. */
   goodChanges = 0
-  /** Endpoints that refuse connections. */
   readonly down = new Set<string>()
   /** Endpoints whose host is gone: a connection is not even refused. */
   readonly unplugged = new Set<string>()
@@ -75,7 +74,6 @@ export class ScriptedKeeper {
     )
   }
 
-  /** Starts the process and welcomes it. */
   async welcomed(welcome: ServerFrame['welcome'] = {}): Promise<this> {
     this.client.start()
     await this.runtime.settle()

@@ -5,7 +5,6 @@ import { keeperLimits } from './keeper-limits.js'
 import type { OpenCall } from './memory-calls.js'
 import type { Process } from './processes.js'
 
-/** The strategies and handlers that a process registers. */
 export type Served = Plain.HandlersServe
 
 /** The open calls by which processes get their events and the questions for their strategies. */

@@ -35,7 +35,6 @@ export function createTestKeeper({
   return new InMemoryTestKeeper(keeper, directory)
 }
 
-/** What the test keeper knows of a `Keeper` that it has joined. */
 interface Joined {
   readonly instance: string
   readonly path: string

@@ -1,5 +1,3 @@
-/** Merges what the processes of one instance report. */
-
 import type { HeldConfig, Life, LifeState, MetricReading, Sample } from '@keeper/proto/wire'
 import { advertOf } from '../control/advert.js'
 import { cutReason } from '../errors.js'

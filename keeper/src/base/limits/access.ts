@@ -1,4 +1,3 @@
-/** The part of `limits` for principals and their permissions. */
 export const accessLimits = {
   // Access
   accessLinesMax: 10_000, // lines of the access file

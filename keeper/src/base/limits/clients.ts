@@ -1,4 +1,3 @@
-/** The part of `limits` for sessions, publishing and the ports. */
 export const clientLimits = {
   // sessions
   messageBytesMax: 4 * 1024 * 1024, // a message on the gRPC port

@@ -1,4 +1,3 @@
-/** The part of `limits` for the web page. */
 export const consoleLimits = {
   // Console
   consoleRequestsMax: 500, // requests of the console that one keeper has open

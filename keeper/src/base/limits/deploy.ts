@@ -1,4 +1,3 @@
-/** The part of `limits` for agents and the processes that they run. */
 export const deployLimits = {
   // Agents and deployments
   hostsMax: 2_000, // hosts with an agent

@@ -1,4 +1,3 @@
-/** The part of `limits` for the diffs that reviewers read. */
 export const diffLimits = {
   // diffs
   diffConfigBytesMax: 1024 * 1024, // the diff of one config in a plan, a publish, a history or the console

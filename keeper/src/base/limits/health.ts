@@ -1,4 +1,3 @@
-/** The part of `limits` by which a keeper judges its own progress. */
 export const healthLimits = {
   // Health of keepers
   diskProbeMs: 5_000, // time without a synced write after which a keeper tests its disk

@@ -1,4 +1,3 @@
-/** The part of `limits` for `install.sh` and the backup timer of `keeper init`. */
 export const installLimits = {
   // installing a host
   installFreeBytesMin: 512 * 1024 * 1024, // free space that `install.sh` needs below /opt/keeper for a new version

@@ -1,4 +1,3 @@
-/** The part of `limits` for the list of problems. */
 export const problemLimits = {
   // Problems
   problemsMax: 1_000, // open problems; past it, the list has the worst and says that it is incomplete

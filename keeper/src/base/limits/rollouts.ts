@@ -1,4 +1,3 @@
-/** The part of `limits` for rollouts. */
 export const rolloutLimits = {
   // Rollouts
   rolloutStepsMax: 100, // entries of `steps` in a role file

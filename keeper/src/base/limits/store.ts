@@ -1,4 +1,3 @@
-/** The part of `limits` for the store and its replication. */
 export const storeLimits = {
   // secrets
   secretBytesMax: 64 * 1024, // a secret

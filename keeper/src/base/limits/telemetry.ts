@@ -1,4 +1,3 @@
-/** The part of `limits` for samples and profiles of processes. */
 export const telemetryLimits = {
   // Samples and profiles
   sampleBytesMax: 64 * 1024,

@@ -1,4 +1,3 @@
-/** The part of `limits` for ZooKeeper's protocol. */
 export const zookeeperLimits = {
   // ZooKeeper’s clients
   zkFrameBytesMax: 1024 * 1024, // a request must be smaller, without `--zookeeper-max-request`

@@ -62,6 +62,5 @@ export function rankGrowth([before, now]: readonly [before: Sampled, now: Sample
   return ranked(functions, (one) => one.cost - one.before.cost)
 }
 
-/** The functions of both profiles, ranked by the growth of their cost. */
 export const compareFunctions = (before: Sampled, now: Sampled): ComparedFunction[] =>
   rankGrowth(comparable(before, now))

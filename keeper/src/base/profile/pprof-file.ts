@@ -38,7 +38,6 @@ export interface PprofFile {
   readonly samples: readonly PprofSample[]
 }
 
-/** The numbers of the fields of `Profile`. */
 export const field = {
   sampleType: 1,
   sample: 2,

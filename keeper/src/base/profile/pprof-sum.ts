@@ -20,7 +20,6 @@ const [LOCATION_MAPPING, SAMPLE_LABEL] = [2, 3]
 const MAPPING = [1, 0, 0, 0, 0, 0, 1, 1, 1, 1]
 const VARINT_BYTES_MAX = 10
 
-/** Writes protobuf from front to back. */
 class Writer {
   #bytes = Buffer.allocUnsafe(64 * 1024)
   #at = 0

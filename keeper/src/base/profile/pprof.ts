@@ -3,7 +3,6 @@ import { decodePprof, type PprofFile, type PprofFunction } from './pprof-file.js
 import { isValidProfile, malformed, withSampledCpu } from './profile.js'
 import { isGo, type StackFrame } from './ranking.js'
 
-/** A profile with its file. */
 export interface ReadProfile {
   readonly profile: Profile
   readonly pprof: Buffer

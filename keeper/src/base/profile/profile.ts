@@ -57,7 +57,6 @@ export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, .
 export interface AddedProfile extends Profile {
   /** The sum of all stacks. */
   readonly busyMs: number
-  /** How many profiles were added up. */
   readonly profiles: number
 }
 

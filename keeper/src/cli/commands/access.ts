@@ -11,7 +11,6 @@ const initExample = '  export KEEPER_TOKEN=$(keeper access init --data-dir /var/
 const checkExamples =
   '  keeper access check token:ci publish push/room\n  keeper access check cert:room.push join push/room\n  keeper access check cert:h7 agent push/room   # may the host h7 run this role?'
 
-/** `keeper access init` and `check`. */
 export function accessCommand(): Command {
   const init = new Command('init')
     .description(

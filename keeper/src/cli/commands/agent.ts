@@ -34,7 +34,6 @@ interface Options extends GlobalOptions {
 
 const localTargetHelp = 'one instance on this host (room-7 or push/room/room-7)'
 
-/** `keeper agent`, with the subcommands that query the agent on this host. */
 export const agentCommand = (): Command =>
   new Command('agent')
     .description('Run the processes that the keepers place on this host')

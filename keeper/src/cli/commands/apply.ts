@@ -26,7 +26,6 @@ import { waitForPublished, waitForUnchanged } from '../waiting/change.js'
 
 type Options = ApplyOptions & WaveOptions
 
-/** `keeper apply`: publishes a directory or a saved plan as one change set. */
 export function applyCommand(): Command {
   const command = new Command('apply')
     .description('Publish a config directory as one atomic change set')

@@ -13,7 +13,6 @@ import { parseLabelOption } from '../input/arguments.js'
 import { counted } from '../output/counted.js'
 import { type Output, paint } from '../output/output.js'
 
-/** `keeper check`: compiles a directory locally and runs its tests. */
 export function checkCommand(): Command {
   return new Command('check')
     .description('Compile a config directory and run its tests, without publishing it; needs no keeper')

@@ -23,7 +23,6 @@ interface Options {
   id?: string
 }
 
-/** `keeper cmd`: runs a command in processes and prints each response. */
 export function cmdCommand(): Command {
   return new Command('cmd')
     .description('Run a command in the processes that handle it with `onCommand`, and print each response')

@@ -2,7 +2,6 @@ import { Argument, Command } from 'commander'
 import { withContext } from '../context.js'
 import { completionScript, type Shell, shells } from '../input/completion.js'
 
-/** `keeper completion`: prints a shell completion script. */
 export function completionCommand(): Command {
   const command = new Command('completion')
   return command

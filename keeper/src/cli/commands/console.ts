@@ -15,7 +15,6 @@ interface Options {
   port: string
 }
 
-/** `keeper console`: serves the web page on loopback, with the operator's own credentials. */
 export function consoleCommand(): Command {
   const command = new Command('console')
   return command

@@ -24,7 +24,6 @@ Examples:
 
   keeper data move db-0 --empty   # its host is permanently lost, or it resyncs from its peers`
 
-/** `keeper data`: lists, moves and removes the persistent data folders of processes. */
 export const dataCommand = (): Command =>
   new Command('data')
     .description('List, move or remove the data folders of roles with `deploy.data`')

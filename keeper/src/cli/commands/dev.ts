@@ -28,7 +28,6 @@ interface Options {
   secret: string[]
 }
 
-/** `keeper dev`: runs a temporary keeper for as long as one command runs. */
 export function devCommand(): Command {
   return new Command('dev')
     .description('Run a command against a temporary keeper that watches a config directory')

@@ -21,7 +21,6 @@ interface Options {
   as?: string
 }
 
-/** `keeper diff`: compares two revisions, or the live config with a directory. */
 export function diffCommand(): Command {
   return new Command('diff')
     .description('Compare two revisions of a config, or the live config with a directory, line by line')

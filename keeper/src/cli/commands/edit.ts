@@ -27,7 +27,6 @@ interface Options extends WaitOptions, GuardOptions {
   site?: string
 }
 
-/** `keeper edit`: opens a live config in an editor, then validates, publishes and holds it. */
 export function editCommand(): Command {
   const command = new Command('edit')
     .description(

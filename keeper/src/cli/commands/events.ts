@@ -27,7 +27,6 @@ interface Options {
   fold: boolean
 }
 
-/** `keeper events`: prints the timeline. */
 export function eventsCommand(): Command {
   return new Command('events')
     .description('Show the timeline of changes, rejections, holds, approvals, processes, slots and keepers')

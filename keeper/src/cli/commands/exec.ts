@@ -36,7 +36,6 @@ interface Options extends GlobalOptions {
 
 const seconds = (ms: number): string => `${ms / 1_000}s`
 
-/** `keeper exec`: runs a program that reads config files, and keeps the files current. */
 export function execCommand(): Command {
   return new Command('exec')
     .description('Run a program that reads config files, keep the files current, and report which revisions it runs')

@@ -9,7 +9,6 @@ import { type Output, paint } from '../output/output.js'
 import { cut } from '../output/path-change.js'
 import { plain } from '../output/plain.js'
 
-/** `keeper explain`: where a value came from. */
 export function explainCommand(): Command {
   return new Command('explain')
     .description(

@@ -24,7 +24,6 @@ Examples:
   keeper export zookeeper --snapshot keeper.snapshot --out ./back
   keeper export zookeeper --abort`
 
-/** `keeper export`: migrates data back to another system. */
 export const exportCommand = (): Command =>
   new Command('export')
     .description('Export data that another system can start from')

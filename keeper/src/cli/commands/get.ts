@@ -15,7 +15,6 @@ interface Options {
   raw?: boolean
 }
 
-/** `keeper get`: the effective value of a config, as JSON. */
 export function getCommand(): Command {
   return new Command('get')
     .description('Print the effective value of a config as JSON')

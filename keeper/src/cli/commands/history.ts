@@ -49,7 +49,6 @@ export function historyCommand(): Command {
           const name = given && (await storedName(context, given))
           const { diff = false, changesets = false } = options
           const limit = parseWhole('--limit', options.limit, 0, COUNT_MAX)
-          // Exactly one of a name and `--changesets` is required.
           if (changesets === (name !== undefined)) throw invalidArgument('give the name of a config, or --changesets')
           const what = { namespace: context.namespace, limit, diff }
           if (name === undefined) printChangeSets(context.output, await fetchChangeSets(context, what))

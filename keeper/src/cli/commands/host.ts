@@ -21,7 +21,6 @@ interface Options {
 
 const removeDescription = 'Remove a host whose agent is gone, and replace its processes at once, except those with data'
 
-/** `keeper host`: lists, drains, resumes and removes the hosts that have an agent. */
 export const hostCommand = (): Command =>
   new Command('host')
     .description('List, drain, resume or remove the hosts that have an agent')
@@ -107,7 +106,6 @@ async function list(context: Context): Promise<undefined> {
   noteIfMixed(output, versionGroups(await membersIfKnown(context), answer.hosts))
 }
 
-/** A line for each drained host, for `keeper status`. */
 export function drainedLines(hosts: readonly HostView__Output[]): string[] {
   return hosts
     .filter(({ drainedBy }) => drainedBy)

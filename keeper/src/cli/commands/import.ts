@@ -112,7 +112,6 @@ A value in JSON, YAML, TOML or properties format becomes a file. The plain value
 As with rsync, /push is the folder push, and /push/ is its contents. The first folder is the cluster, the second the role.
 Values that cannot be configs are skipped, and listed with the reason in OUT/${skippedFile}.`
 
-/** `keeper import`: converts another system's configuration to a config directory. */
 export function importCommand(): Command {
   const command = new Command('import')
     .description('Convert another system’s data to a config directory that you can review, check and apply')

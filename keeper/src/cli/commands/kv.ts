@@ -23,7 +23,6 @@ interface WatchOptions extends RangeOptions {
   epoch: string
 }
 
-/** `keeper kv`: the key-value store for users, with etcd's data model. */
 export function kvCommand(): Command {
   const kv = new Command('kv').description('Read, write and watch your own keys, in a store with etcd’s data model')
   for (const command of [putCommand(), getCommand(), removeCommand(), watchCommand()]) kv.addCommand(command)

@@ -2,7 +2,6 @@ import { Command } from 'commander'
 import { type Context, withContext } from '../context.js'
 import { printMemberResult } from './member.js'
 
-/** `keeper leader transfer`. */
 export function leaderCommand(): Command {
   const transfer = new Command('transfer')
     .argument('[name]', 'the next leader; default: the voter that is most up to date')

@@ -13,7 +13,6 @@ import { plain } from '../output/plain.js'
 import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
 
-/** `keeper ledger`: shows which process runs which revision, and why a process rejected one. */
 export function ledgerCommand(): Command {
   return new Command('ledger')
     .description(

@@ -33,7 +33,6 @@ export const bareLogsCommand = (targetHelp: string): Command =>
       new Option('--exits', 'list recent exits, each with its last lines and its stack').conflicts(['follow', 'raw']),
     )
 
-/** `keeper logs`: prints the output of a process that an agent runs. */
 export const logsCommand = (): Command =>
   bareLogsCommand('an instance (room-7 or push/room/room-7), or a role or labels that match one process')
     .description('Print the stdout and stderr of a process that an agent runs')

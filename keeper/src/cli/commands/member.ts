@@ -11,7 +11,6 @@ import { warnIfStale } from '../output/stale.js'
 import { noteIfMixed, versionText } from '../output/versions-view.js'
 import { recoverQuorumCommand } from './recover-quorum.js'
 
-/** `keeper member …`: lists and changes the members of the keeper cluster. */
 export function memberCommand(): Command {
   return new Command('member')
     .description('List, add, promote or remove the keepers of the cluster')

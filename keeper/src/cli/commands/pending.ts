@@ -16,7 +16,6 @@ import { touchLines } from '../output/touches.js'
 import { waitForPublished } from '../waiting/change.js'
 import { reportPromotion } from './rollout.js'
 
-/** `keeper pending`: the change sets that a guard parked. */
 export function pendingCommand(): Command {
   return new Command('pending')
     .description('List the change sets that a guard parked for approval, or show what one would change')

@@ -42,7 +42,6 @@ Examples:
   keeper profile off --reason "load test"
   keeper profile on`
 
-/** `keeper profile`: shows in which functions processes spend their time or memory. */
 export function profileCommand(): Command {
   return new Command('profile')
     .description('Show the functions in which the three worst processes spend their time; restarts nothing')

@@ -26,7 +26,6 @@ interface Options {
   force?: boolean
 }
 
-/** `keeper pull`: writes the source of live configs back to files. */
 export function pullCommand(): Command {
   return new Command('pull')
     .description(

@@ -8,7 +8,6 @@ interface Flags {
   yes?: boolean
 }
 
-/** `keeper member recover-quorum`: makes a new keeper cluster from one member when most members are lost. */
 export function recoverQuorumCommand(): Command {
   return new Command('recover-quorum')
     .description('Create a one-member cluster from a survivor’s data folder, after most members are permanently lost')

@@ -7,7 +7,6 @@ import { namesOf } from '../../client/undoing.js'
 import { isWaveId } from '../../model/waves.js'
 import { type Context, withContext } from '../context.js'
 
-/** `keeper release`: ends the hold of a config, or those of a change. */
 export const releaseCommand = (): Command =>
   new Command('release')
     .description('End the hold that a rollback, an undo or an edit put on a config')

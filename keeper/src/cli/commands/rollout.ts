@@ -15,7 +15,6 @@ import { waitForChange } from '../waiting/change.js'
 
 const TARGET = 'a role (push/room) or the revision of a change (r51)'
 
-/** `keeper rollout`, with `pause`, `resume` and `promote`. */
 export const rolloutCommand = (): Command =>
   new Command('rollout')
     .description('Show the rollouts and watches in progress, and the last that ended')

@@ -7,7 +7,6 @@ import { type Context, withContext } from '../context.js'
 import { parseWhole, targetHelp } from '../input/arguments.js'
 import { table } from '../output/output.js'
 
-/** `keeper runs`: lists the runs of jobs. */
 export const runsCommand = (): Command =>
   new Command('runs')
     .description('List the runs of jobs, newest first, with host, attempts and result, and the skipped firings')

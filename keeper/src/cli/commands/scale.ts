@@ -18,7 +18,6 @@ interface Options extends WaitOptions {
   site?: string
 }
 
-/** `keeper scale`: an edit of `deploy.count` in a live role file. */
 export function scaleCommand(): Command {
   const command = new Command('scale')
     .description('Set deploy.count of a role, even during a rollout. Like `keeper edit`, it holds the role file')

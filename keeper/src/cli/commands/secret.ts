@@ -14,7 +14,6 @@ import { printWatch } from '../output/watch-view.js'
 import type { Several } from '../sites/several.js'
 import { waitForPublished, waitForSecret } from '../waiting/change.js'
 
-/** `keeper secret`: manages the secrets that configs refer to as ${secret:NAME}. */
 export function secretCommand(): Command {
   return new Command('secret')
     .description(
@@ -36,7 +35,6 @@ interface PutOptions extends WaitOptions, WaveOptions {
   reason: string
 }
 
-/** Adds the options that `put` and `rotate` share. */
 const withInput = (command: Command): Command =>
   waveOptions(waitingOptions(command))
     .option('--rollout', 'send the new value by the steps of each role’s `rollout`, and take it back if processes fail')

@@ -313,7 +313,6 @@ async function readYaml(file: string): Promise<unknown> {
   }
 }
 
-/** The TLS options of `keeper serve`. */
 export interface TlsOptions {
   readonly certFile?: string
   readonly keyFile?: string

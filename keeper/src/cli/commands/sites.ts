@@ -16,7 +16,6 @@ import { Recording } from '../sites/recording.js'
 import { exitCodeAtSite, type Several, worstOf } from '../sites/several.js'
 import { stagesText } from '../sites/stages.js'
 
-/** `keeper sites`: one row for each keeper cluster. */
 export const sitesCommand = (): Command =>
   new Command('sites')
     .description('Show the keepers, problems, commit and version of each site, and the commands for what a site lacks')

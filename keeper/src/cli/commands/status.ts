@@ -31,7 +31,6 @@ interface StatusOptions {
   readonly verbose?: boolean
 }
 
-/** `keeper status`: shows problems, the state of a keeper, and its configs. */
 export function statusCommand(): Command {
   return new Command('status')
     .description('Show the current problems, the state of this keeper, its configs, and how many processes run them')

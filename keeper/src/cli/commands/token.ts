@@ -13,7 +13,6 @@ import type { Several } from '../sites/several.js'
 const examples = (...lines: string[]): string =>
   `\nExamples:\n${lines.map((line) => `  keeper token ${line}`).join('\n')}`
 
-/** `keeper token create`, `list` and `revoke`. */
 export function tokenCommand(): Command {
   return new Command('token')
     .description('Manage the tokens that people and programs authenticate with')

@@ -21,7 +21,6 @@ interface Options {
   check?: boolean
 }
 
-/** `keeper types`: generates types for `keeper.config(name)` in the Node SDK, or structs and handles for Go. */
 export function typesCommand(): Command {
   return new Command('types')
     .description('Generate TypeScript types for keeper.config(…), or Go structs, from a config directory')

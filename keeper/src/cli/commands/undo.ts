@@ -17,7 +17,6 @@ import {
   wentBackDoubt,
 } from '../undoing.js'
 
-/** `keeper undo`: reverts a change set, or the part of it that belongs to one config or role. */
 export function undoCommand(): Command {
   const command = new Command('undo')
     .description('Revert a change, and hold its configs so that no source publishes the change again')

@@ -20,7 +20,6 @@ So it does if a process runs an older value than the live one, because its next 
 So it does if the new release would stop a deployed program, or not start it again.
 It sees only what the ledger shows: no process without a session, and no pushed value that would break a start.`
 
-/** `keeper upgrade check`. */
 export function upgradeCommand(): Command {
   const check = new Command('check')
     .description(

@@ -8,7 +8,6 @@ import { storedName } from '../../client/stored-name.js'
 import { type Context, withContext } from '../context.js'
 import { parseAs } from '../input/arguments.js'
 
-/** `keeper watch`: prints the current value, then one JSON line for each update. */
 export function watchCommand(): Command {
   return new Command('watch')
     .description('Print one JSON line for each update of a config: {"name","revision","value"}')

@@ -16,7 +16,6 @@ export interface ChildOptions {
   readonly diesWithParent?: boolean
   /** The child's KEEPER_EXEC. With it, the descendants that outlive the child's own exit are found. */
   readonly marker?: string | undefined
-  /** Prints a message for the user. */
   log(line: string): void
 }
 

@@ -21,14 +21,11 @@ export interface SupervisorOptions {
   readonly targets: readonly RenderedFile[]
   readonly command: readonly string[]
   readonly onChange: 'signal' | 'reread' | undefined
-  /** The command that checks a new file. */
   readonly check: readonly string[] | undefined
-  /** The command that verifies a reload. */
   readonly verify: readonly string[] | undefined
   /** Sent after a change. */
   readonly signal: NodeJS.Signals | undefined
   readonly up: ProbeTarget | undefined
-  /** Mode of new files. */
   readonly mode: number
   /** The change is reported as failed when the command ends within this time. */
   readonly settleMs: number

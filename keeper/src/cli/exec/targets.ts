@@ -24,7 +24,6 @@ import { readInput } from '../../base/read-input.js'
 
 /** One `--render` file. */
 export interface RenderedFile {
-  /** The config to render. */
   readonly name: string
   /** The JSON pointer of the part to render; '' for the whole value. */
   readonly pointer: string

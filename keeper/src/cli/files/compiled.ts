@@ -34,7 +34,6 @@ export function compileTree(tree: SourceTree, options: { readonly deadlineMs?: n
   return worker.compile(tree).finally(() => worker.close())
 }
 
-/** Whoever waits for the compile. */
 interface User {
   readonly output?: ProgressOutput
   readonly signal?: AbortSignal
@@ -84,7 +83,6 @@ function progressText({ files }: SourceTree, worksOn: string): string {
   return at < 0 ? 'compiling' : `compiling · file ${at + 1} of ${files.length} · ${worksOn}`
 }
 
-/** Prints the compiler's diagnostics for the files of `dir`. */
 export const printCompilerDiagnostics = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>
   printDiagnostics(output, diagnostics.map(asWire), dir)
 

@@ -15,12 +15,10 @@ import { sourceText } from '../../compiler/text/text.js'
 import { forEditors } from '../../compiler/typegen/editor-schema.js'
 import type { SourceTree } from '../../compiler/types.js'
 
-/** The files to write for editors. */
 export interface EditorFiles {
   readonly workspace: string
   /** Path → text. */
   readonly files: ReadonlyMap<string, string>
-  /** How many configs have a schema. */
   readonly schemas: number
   /** Paths of schema files that hold no valid schema. */
   readonly invalid: readonly string[]

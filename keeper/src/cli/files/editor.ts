@@ -12,7 +12,6 @@ import { readInput } from '../../base/read-input.js'
 
 const slashCommentExtensions = new Set(['.json', '.jsonc', '.json5'])
 
-/** A temporary file for the editor, in a private folder. */
 export class EditorFile {
   readonly path: string
   readonly #folder: string

@@ -14,7 +14,6 @@ import type { SourceTree } from '../../compiler/types.js'
 const FORMAT = 1
 
 export interface PlanFile {
-  /** The header for the apply, including the planned changes. */
   readonly header: ApplyHeader
   readonly tree: SourceTree
   /** Shown to the user. */

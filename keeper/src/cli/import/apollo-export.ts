@@ -1,5 +1,3 @@
-/** The layout of the archive that Apollo's portal exports. */
-
 import { invalidArgument } from '../../base/errors.js'
 import { sourceText } from '../../compiler/text/text.js'
 import { openArchive } from './archive.js'
@@ -26,7 +24,6 @@ export interface Definition {
   readonly isPublic: boolean
 }
 
-/** One environment of an export. */
 export interface ApolloExport {
   readonly namespaces: readonly NamespaceFile[]
   /** Only an export of all apps from Apollo 2 has them. */

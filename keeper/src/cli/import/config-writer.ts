@@ -46,7 +46,6 @@ export class ConfigWriter {
   readonly notes = new Notes()
   readonly #out: string
   readonly #cluster: string
-  /** The writer created the directory. */
   readonly #isNew: boolean
   /** By the path of their folder. */
   readonly #plain = new Map<string, PlainValues>()

@@ -1,9 +1,6 @@
-/** The types that all import sources share. */
-
 import type { FileContent } from './content.js'
 import type { Notes } from './notes.js'
 
-/** One value. */
 export interface Item {
   readonly path: readonly string[]
   readonly bytes: Uint8Array
@@ -17,7 +14,6 @@ export interface Item {
   readonly audience?: 'cluster' | 'everyone'
 }
 
-/** A value that is left out, and the reason. */
 export interface Skipped {
   readonly path: string
   readonly reason: string
@@ -25,7 +21,6 @@ export interface Skipped {
 
 export type ImportEntry = Item | Skipped
 
-/** An open source of an import. */
 export interface ImportSource {
   /** Shown to the user: `zookeeper 10.0.0.1:2181/push`. */
   readonly title: string
@@ -33,7 +28,6 @@ export interface ImportSource {
   items(): AsyncIterable<ImportEntry>
   /** Complete when `items` has ended. */
   readonly notes?: Notes
-  /** Ends its connection, if it has one. */
   close?(): void
 }
 

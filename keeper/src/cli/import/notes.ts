@@ -40,7 +40,6 @@ export interface Note {
   readonly paths: readonly string[]
 }
 
-/** Collects notes, one for each reason. */
 export class Notes {
   readonly #paths = new Map<NoteReason, Set<string>>()
 

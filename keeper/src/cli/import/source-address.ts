@@ -1,7 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
 import { invalidArgument } from '../../base/errors.js'
 
-/** The servers and the path to import from. */
 export interface SourceAddress {
   /** As it was given. */
   readonly text: string

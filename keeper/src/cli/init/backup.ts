@@ -1,5 +1,3 @@
-/** The script, the units and the access line of the hourly backup on a keeper's host. */
-
 import { readFileSync } from 'node:fs'
 import { limits } from '../../base/limits.js'
 import type { Files } from './folder.js'

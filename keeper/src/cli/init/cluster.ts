@@ -1,5 +1,3 @@
-/** Builds and writes the files of `keeper init`, `init add` and `init renew`. */
-
 import { randomBytes } from 'node:crypto'
 import { resolve } from 'node:path'
 import { parse as parseYaml } from 'yaml'
@@ -223,7 +221,6 @@ function appended(folder: string, lines: readonly string[]): string | undefined 
 
 const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem`]: cert, [`${path}.key`]: key })
 
-/** The base name of the certificate and key files of a client. */
 const clientFile = ({ name }: InitHost): string => (name === ADMIN ? ADMIN : 'client')
 
 /** New keys and certificates, with the certificates of the CAs that each holder trusts. */

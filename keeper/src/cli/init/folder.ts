@@ -1,5 +1,3 @@
-/** The folder of `keeper init` on disk. */
-
 import { randomBytes } from 'node:crypto'
 import { lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'

@@ -53,7 +53,6 @@ export interface HostOptions extends PortFlags {
 
 export const ADMIN = 'admin'
 const CLIENT_PORT = 7400
-/** The offset of each port of a keeper from its client port. */
 export const portOffsets = { client: 0, peer: 1, http: 80 } as const
 type Port = keyof typeof portOffsets
 
@@ -133,7 +132,6 @@ export function checkHosts(hosts: readonly InitHost[]): void {
   }
 }
 
-/** One parsed `[NAME=]ADDRESS[:PORT]`. */
 interface Entry {
   readonly name: string | undefined
   readonly address: string

@@ -154,7 +154,6 @@ export function siteEntry(name: string, folder: string, hosts: readonly InitHost
     .split('\n')
 }
 
-/** The line of the access file that lets a host's agent in. */
 export function accessLine({ name, agent }: InitHost): string {
   const on = agent?.on.length ? `, on: [${agent.on.map((one) => `'${one}'`).join(', ')}]` : ''
   return `- { who: 'cert:${name}', may: [agent]${on} }\n`

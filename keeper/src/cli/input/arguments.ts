@@ -6,7 +6,6 @@ import { parseLabels } from '../../model/selector.js'
 /** The grammar of `<target>`, which `parseSelector` reads. */
 export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/room-7) or labels (role=room,zone=bj)'
 
-/** The parser of a repeatable option. */
 export const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
 /** Parses `n4=10.0.0.4:7401` into a member and its peer address. */

@@ -2,7 +2,6 @@ import type { Command } from 'commander'
 import { groupBy } from '../../base/lists.js'
 import { visibleCommands } from '../help.js'
 
-/** The completions of one command. */
 interface Completions {
   /** `keeper secret put`, without `keeper`. */
   readonly path: string

@@ -3,7 +3,6 @@ import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseDuration } from './arguments.js'
 
-/** `--config-poll` of `keeper serve` and `keeper dev`. */
 export const configPollOption = (): Option =>
   new Option(
     '--config-poll <duration>',

@@ -15,7 +15,6 @@ export async function readSecret(from: string | undefined, prompt: string): Prom
   return readInput(from === '-' ? process.stdin : from, limits.secretBytesMax + '\r\n'.length)
 }
 
-/** `--keep-newline` of the commands that read secrets. */
 export const keepNewlineOption = (): Option =>
   new Option('--keep-newline', 'keep the newline at the end of a secret’s file; PEM and OpenSSH keys always keep it')
 

@@ -1,5 +1,3 @@
-/** The options of `--wait`. */
-
 import { type Command, Option } from 'commander'
 import { invalidArgument } from '../../base/errors.js'
 import type { WaitGoal } from '../../client/following.js'
@@ -14,7 +12,6 @@ export interface WaitOptions {
   spread?: string
 }
 
-/** Adds the options for waiting, and `--spread`, to a command that publishes. */
 export const waitAndSpreadOptions = (command: Command): Command =>
   waitingOptions(command).option(
     '--spread <duration>',

@@ -17,7 +17,6 @@ export const watchOption = (): Option =>
     'with several sites: how long each wave must stay good (default: `watch` of keeper-sites.yaml)',
   )
 
-/** Adds the options of a change that goes to several sites in waves. */
 export const waveOptions = (command: Command): Command =>
   command
     .addOption(skipOption())

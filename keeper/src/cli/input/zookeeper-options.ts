@@ -1,5 +1,3 @@
-/** The options of `keeper serve` for ZooKeeper's clients. */
-
 import { parseHostPort } from '../../base/address.js'
 import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'

@@ -1,5 +1,3 @@
-/** The agent of this host, as the installer sees it. */
-
 import { existsSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'

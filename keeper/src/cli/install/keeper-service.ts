@@ -1,5 +1,3 @@
-/** The keeper of this host, as the installer sees it. */
-
 import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import * as http from 'node:http'

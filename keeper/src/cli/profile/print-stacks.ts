@@ -1,5 +1,3 @@
-/** The output of `keeper profile --stack` and `keeper logs --exits`. */
-
 import type { KeptExit__Output, Plain, ProcessStack__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import { shellWord, visible } from '../../base/safe-text.js'
@@ -56,7 +54,6 @@ export async function printStacks({ client, namespace, output }: Context, target
   return isFailed ? ExitCode.failed : ExitCode.done
 }
 
-/** Fetches and prints the recent exits of a process. */
 export async function printExits(
   { client, namespace, output }: Context,
   target: string,

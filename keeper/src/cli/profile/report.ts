@@ -21,7 +21,6 @@ const percent = (share: number): string => `${(share * 100).toFixed(1)} %`
 
 const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
-/** How to write the amounts of each kind of profile. */
 const formats = {
   cpu: percent,
   heap: megabytes,

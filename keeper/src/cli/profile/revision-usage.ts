@@ -5,7 +5,6 @@ import { table } from '../output/output.js'
 
 type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed' | 'reverted' | 'verdict'>
 
-/** The maximum number of metric columns. */
 const METRICS_SHOWN = 3
 
 /** The part of `keeper history` that shows the resource usage of processes under each revision and version. */

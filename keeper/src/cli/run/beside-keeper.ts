@@ -12,7 +12,6 @@ export interface BesideOptions {
   readonly file: string
   /** The keeper's address, unless KEEPER_ENDPOINTS overrides it. */
   readonly endpoint: string
-  /** The keeper's name. */
   readonly name: string
   readonly logger: Logger
   readonly env: NodeJS.ProcessEnv

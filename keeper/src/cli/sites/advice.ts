@@ -1,5 +1,3 @@
-/** What `keeper sites` advises. */
-
 import { existsSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { briefList } from '../../base/brief-list.js'

@@ -2,7 +2,6 @@ import type { KeeperError } from '../../base/errors.js'
 import { isKeeperFailure } from '../../client/retry.js'
 import type { Output, Table } from '../output/output.js'
 
-/** What a command has printed at one site. */
 export interface Recorded {
   /** The lines above the table; all lines if there is none. */
   readonly lines: string[]

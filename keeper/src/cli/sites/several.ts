@@ -20,7 +20,6 @@ export type SiteContext = SiteClient & Context
 export const exitCodeAtSite = (error: KeeperError): number =>
   isKeeperFailure(error) ? ExitCode.timedOut : error.kind.exit
 
-/** The exit code of several sites is the highest. */
 export const worstOf = (codes: readonly number[]): number => Math.max(ExitCode.done, ...codes)
 
 export class Several extends Sites {

@@ -19,7 +19,6 @@ export interface AwaitedAction extends Omit<ActionWait, 'watched'> {
   readonly target: string
   /** From the keepers' answer. It is 0 if they store no verdict. */
   readonly revision: string
-  /** The watch that the command has asked for. */
   readonly watchMs?: number | undefined
 }
 

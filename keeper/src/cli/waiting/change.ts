@@ -1,5 +1,3 @@
-/** `--wait`: prints what came of a change, and chooses the exit code. */
-
 import type { PublishResult__Output } from '@keeper/proto'
 import { ExitCode } from '../../base/errors.js'
 import type { Changed, WaitGoal } from '../../client/following.js'

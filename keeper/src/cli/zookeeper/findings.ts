@@ -119,7 +119,6 @@ export function printWarnings(output: Output, findings: readonly ImportFinding[]
   for (const finding of findings) output.error(`warning: ${lineOf(finding)}`)
 }
 
-/** Prints every path. */
 export function printAll(output: Output, findings: readonly ImportFinding[]): void {
   for (const { text, refusal, paths } of findings) {
     output.line(`${refusal ? 'refused' : 'warning'} · ${text}`)

@@ -43,7 +43,6 @@ export interface Setup {
   /** The subtrees that are left out because they have moved from this source. */
   readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
-  /** The keepers' response to `Inspect`. */
   readonly inspected: Inspected
   /** The record of an earlier import of this root, as it was before this command. */
   readonly before: TreeMove__Output | undefined

@@ -20,7 +20,6 @@ export interface PlanOptions {
   readonly hasMoved: boolean
   /** This is a move, and no rehearsal. */
   readonly isMove: boolean
-  /** The paths of `--exclude`. */
   readonly exclude: readonly string[]
   readonly nodeBytesMax: number
   /** The room in the store. */

@@ -11,12 +11,10 @@ const withoutWatch: readonly number[] = [Op.sync, Op.getAcl]
 
 export const request = (xid: number, type: number): JuteWriter => new JuteWriter().begin().int(xid).int(type)
 
-/** The request for a new session. */
 export const connectRequest = (lastZxid: number, timeoutMs: number): JuteWriter =>
   // Fields: protocol version, last seen zxid, timeout, session id (0 for a new session), password, read-only flag.
   new JuteWriter().begin().int(0).long(lastZxid).int(timeoutMs).id(0n).buffer(Buffer.alloc(16)).boolean(false)
 
-/** A response with a ZooKeeper error code. */
 export class NodeError extends Error {
   readonly code: number
 

@@ -62,7 +62,6 @@ export class ZnodeSource {
     this.#context = context
   }
 
-  /** The highest zxid that the source has reported. */
   get zxid(): number {
     return this.#reader.zxid
   }

@@ -1,5 +1,3 @@
-/** A copy of the keepers' store in the memory of a command. */
-
 import { withRetries } from '../../client/retry.js'
 import { untilStopped } from '../../client/until-stopped.js'
 import { decodeSnapshot } from '../../node/snapshots/format.js'

@@ -1,6 +1,5 @@
 import type { Commit } from './types.js'
 
-/** Parses a commit as git stores it. */
 export function parseCommit(id: string, text: string): Commit {
   const [fields = ''] = text.split('\n\n', 1)
   const parents = Array.from(fields.matchAll(/^parent ([0-9a-f]+)$/gm), ([, parent = '']) => parent)

@@ -1,5 +1,3 @@
-/** Opens the repository of a directory, and asks git about it. */
-
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { limits } from '../../base/limits.js'

@@ -1,5 +1,3 @@
-/** Finds what a site lacks of what the others have. */
-
 import type { HostView__Output, SecretSummary__Output, TokenView__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'

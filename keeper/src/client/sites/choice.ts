@@ -1,5 +1,3 @@
-/** Finds the file of sites, and those that `--site` names. */
-
 import { stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { invalidArgument, type KeeperError } from '../../base/errors.js'

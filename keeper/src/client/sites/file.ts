@@ -36,7 +36,6 @@ export interface SitesFile {
   readonly source: { readonly name: string; readonly dir: string } | undefined
 }
 
-/** The waves of one run. */
 export interface WavePlan {
   /** Without the sites that are not chosen, or skipped. */
   readonly waves: readonly (readonly Site[])[]

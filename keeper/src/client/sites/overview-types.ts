@@ -12,7 +12,6 @@ export const UNNAMED_SITE = '-'
 /** Where a change stands at one site. `replaced`: a later publish of its source or secret has followed. */
 export type Stage = 'absent' | 'parked' | 'rejected' | 'rolling-out' | 'live' | 'undone' | 'replaced'
 
-/** The newest publish of one source that a site has. */
 export interface SourceState {
   readonly source: string
   /** Empty without git. */

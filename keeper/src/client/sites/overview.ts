@@ -1,5 +1,3 @@
-/** Reads the state of each site, and finds where sites differ. */
-
 import type { MembersResponse__Output, SourceStatus__Output, StatusResponse__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -62,7 +60,6 @@ export function overviewOf(choice: Chosen, readings: ReadingsBySite): SitesOverv
   return { names, sites, changes: changesOnTheirWay(choice, readings, answered, sites) }
 }
 
-/** The error of a site as JSON. */
 export const failureJson = (error: KeeperError): Omit<FailedSite, 'site'> => ({
   ...(isKeeperFailure(error) && { unknown: true }),
   error: { code: error.code, message: error.message },

@@ -1,5 +1,3 @@
-/** The connections to several sites. */
-
 import { setMaxListeners } from 'node:events'
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { KeeperClient } from '../client.js'
@@ -10,7 +8,6 @@ import type { Site } from './file.js'
 import { type Claims, reach, siteConnection } from './link.js'
 import { ALL_SITES } from './overview-types.js'
 
-/** The context of a site that has answered. */
 export interface SiteClient extends ClientContext {
   readonly site: Site
   readonly client: KeeperClient

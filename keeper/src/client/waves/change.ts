@@ -15,7 +15,6 @@ export interface WaveChange {
 
 /** A change that one site would take. */
 export interface Checked {
-  /** The site's revision at the check. */
   readonly revision: number
   /** True if the site has these files, or this value. */
   readonly isLive: boolean

@@ -1,5 +1,3 @@
-/** A config directory as a change in waves. */
-
 import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { isErrorCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../compiler/types.js'

@@ -1,5 +1,3 @@
-/** The value of a secret as a change in waves. */
-
 import type { PutSecretResponse__Output } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { authorOf } from '../git/author.js'

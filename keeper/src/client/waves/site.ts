@@ -84,7 +84,6 @@ export interface Said {
 export const resultOf = ({ view, verdict }: Said): string =>
   `${headline(view)}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`
 
-/** What happens at one site. */
 export type WaveSiteEvent =
   | ClientEvent
   | { readonly kind: 'parked'; readonly parked: PendingSet__Output }
@@ -187,7 +186,6 @@ export class WaveSite {
     }
   }
 
-  /** Reads where the change stands. */
   async read(): Promise<Standing> {
     const history = await this.patiently(async () => {
       const recent = await readHistory(this.context, RECENT_SETS)
@@ -396,7 +394,6 @@ const isInLastWatch = (rollouts: SiteHistory['rollouts'], watchMs: number): bool
   watchMs > 0 &&
   rollouts.every((one) => one.step === one.steps && one.watchMs === watchMs && one.verdict?.cause === 'watching')
 
-/** The Stop for anything that a step at a site has thrown. */
 export function asStop(site: WaveSite, thrown: unknown): Stop {
   if (thrown instanceof Stop) return thrown
   const error = asKeeperError(thrown)

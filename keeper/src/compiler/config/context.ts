@@ -1,7 +1,6 @@
 import type { SchemaCompiler } from '../schema/schema.js'
 import type { Settings } from '../source/settings.js'
 
-/** What the configs of a tree have in common. */
 export interface TreeContext {
   readonly settings: Settings
   /** Labels that every process of this keeper has. */

@@ -1,7 +1,6 @@
 import type { JsonObject } from '../text/json.js'
 
 const expectedError = { rule: { type: 'string' }, pointer: { type: 'string', pattern: '^(?:/|$)' } }
-/** The JSON Schema of `_keeper/tests/*.yaml`, for the compiler and for editors. */
 export const testsSchema: JsonObject = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   type: 'array',

@@ -15,7 +15,6 @@ import { decodeSource, sourceText } from '../text/text.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { testsSchema } from './expectations-schema.js'
 
-/** The results of a directory's tests. */
 export interface TestReport {
   readonly run: number
   readonly failed: number

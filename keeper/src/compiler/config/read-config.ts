@@ -24,7 +24,6 @@ import { decodeSource } from '../text/text.js'
 import type { TreeContext } from './context.js'
 import { type FileKind, type ParsedFile, readFile } from './read-file.js'
 
-/** A file that parsed, with its value. */
 export interface ReadFile extends GroupFile, Anchored {
   /** For a base file with several documents, and for its profiles: the indices of those that count, the weakest first. */
   readonly documents?: readonly number[]
@@ -37,7 +36,6 @@ export interface ReadOverlay extends ReadFile {
   readonly at: string
 }
 
-/** A reference, and its place. */
 export interface WrittenRef {
   readonly ref: Ref
   readonly file: string
@@ -61,11 +59,9 @@ export class ConfigReader {
   readonly labels: ReadonlySet<string>
   readonly spring: SpringFacts | undefined
   readonly #context: TreeContext
-  /** The overlays inside the base file. */
   readonly #profiles: ReadOverlay[] = []
   /** The conditions of the profiles that are no environment of the settings. */
   readonly #leftOut: When[] = []
-  /** The base and the overlay files that parsed. */
   readonly #written: WrittenFile[] = []
 
   /** `hasPassed`: these files have compiled without a finding in their schema, so only references can change a value. */
@@ -168,7 +164,6 @@ export class ConfigReader {
     })
   }
 
-  /** Parses and checks one file, and records its findings. */
   #read({ file, format }: GroupFile, kind: FileKind): ParsedFile {
     this.#context.onProgress(file.path)
     const parsed = readFile({ file, format }, kind, this.schema?.source)

@@ -3,7 +3,6 @@ import { compareText } from '../overlays/overlays.js'
 import type { SpringFacts } from '../spring/unread.js'
 import type { CompiledConfig, CompileOutput, Diagnostic, SourceFile } from '../types.js'
 
-/** What compiling one config gives. */
 export interface ConfigResult {
   /** Absent when there is an error in the config, or in one that it references. */
   readonly config?: CompiledConfig
@@ -23,7 +22,6 @@ export interface TreeResult {
   readonly diagnostics: readonly Diagnostic[]
 }
 
-/** A config that compiled, with the blobs that it names. */
 export interface ConfigWithBlobs {
   readonly config: CompiledConfig
   readonly blobs: ReadonlyMap<string, Uint8Array>

@@ -44,7 +44,6 @@ export class ConfigUnit {
     this.refNames = [...new Set(this.refs.map(({ ref }) => ref.name))]
   }
 
-  /** Parses the files of a config. */
   static read(group: ConfigGroup, context: TreeContext): ConfigUnit {
     return new ConfigUnit(group, context, new ConfigReader(group, context))
   }
@@ -110,7 +109,6 @@ export class ConfigUnit {
     return true
   }
 
-  /** Cache key of the settings and keeper labels that affect this config. */
   #settingsKey({ settings, labels }: TreeContext): string {
     const hasEnv = this.#labels.has('env') || this.refs.length > 0
     return JSON.stringify([

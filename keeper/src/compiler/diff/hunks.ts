@@ -1,10 +1,7 @@
-/** Turns changed blocks into hunks: marked lines with their neighbours. */
-
 import { limits } from '../../base/limits.js'
 import { type Hunk, Mark } from '../../model/difference.js'
 import { type Block, changedBlocks, type Effort, fullEffort } from './matching.js'
 
-/** Gives the marked line for a position. */
 export interface LineSource {
   readonly removed: (before: number) => string
   readonly added: (after: number) => string
@@ -44,7 +41,6 @@ export function linesOf(text: string): string[] {
   return lines
 }
 
-/** The hunks that turn one text into another. */
 export function textHunks(before: string, after: string, effort: Effort): Hunk[] {
   const old = linesOf(before)
   const fresh = linesOf(after)

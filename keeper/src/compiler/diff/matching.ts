@@ -45,7 +45,6 @@ export function unlikeBlocks(block: Block, isAlike: (before: number, after: numb
   return blocksBetween(block, (onMatch) => walk(changes, block, Number.POSITIVE_INFINITY, onMatch))
 }
 
-/** The blocks that lie between the matches which `search` reports. */
 function blocksBetween(whole: Block, search: (onMatch: OnMatch) => void): Block[] {
   const blocks: Block[] = []
   let { before, after } = whole

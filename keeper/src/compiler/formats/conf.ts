@@ -4,7 +4,6 @@ import { header, type IniLine, linesOf, quotedValue } from './ini.js'
 import type { Parsed } from './json.js'
 import { type StatementSpan, TextTree } from './text-tree.js'
 
-/** A `key value` line. */
 interface Setting {
   readonly path: readonly string[]
   readonly value: string

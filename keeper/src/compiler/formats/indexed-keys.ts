@@ -5,7 +5,6 @@ import { keyProblem, parent } from '../text/json.js'
 
 const indexedKey = new RegExp(`^([^[]+)((?:\\[\\d+\\]){1,${limits.listIndicesMax}})$`)
 
-/** Can the keys of this format name items? */
 export const hasIndexedKeys = (format: string): boolean => format.startsWith('properties') || format === 'ini'
 
 /** `grid[1][2]` has the name `grid` and the indices 1 and 2. Undefined for a key without indices. */

@@ -57,7 +57,6 @@ export function formatOf(path: string): Format | undefined {
   return dot > 0 ? formats.get(file.slice(dot + 1).toLowerCase()) : undefined
 }
 
-/** The format of a file of a compiled or stored config. */
 export const storedFormatOf = ({ path, format }: ConfigFile): Format | undefined =>
   (format as Format | undefined) ?? formatOf(path)
 
@@ -127,7 +126,6 @@ function bigIntIssues(value: Json, pointer: string): Issue[] {
 
 export const documentsRule = 'yaml/documents'
 
-/** Refuses a file with several documents. */
 export const oneDocument = (parsed: Parsed): Parsed =>
   parsed.documents
     ? {

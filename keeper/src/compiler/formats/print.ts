@@ -79,7 +79,6 @@ function printYaml(value: Json): string {
   return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true }).replace(unprintable, unicodeEscape)
 }
 
-/** A text in the double quotes of YAML, on one line. */
 export const quotedYaml = (text: string): string => JSON.stringify(text).replace(unprintable, unicodeEscape)
 
 /** Prints TOML. A key whose value is null is left out, because TOML has no null. */

@@ -97,7 +97,6 @@ export class TextTree {
     list.push(text)
   }
 
-  /** Creates the group at `path` if it is missing. */
   group(path: readonly string[], offset: number): void {
     // `#parentOf` creates every group above the last name, so an empty last name is added.
     this.#parentOf([...path, ''], offset)

@@ -26,7 +26,6 @@ interface Built {
   readonly depth: number
 }
 
-/** One `<<` and its maps. */
 interface Merge {
   readonly node: unknown
   readonly sources: readonly JsonObject[]

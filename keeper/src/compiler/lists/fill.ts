@@ -12,7 +12,6 @@ import { type InstanceList, listsIn, positionNames } from './parse.js'
 
 export type ListedInstance = Pick<Instance, 'name' | 'addresses' | 'labels' | 'metadata' | 'weight' | 'slot'>
 
-/** Where the lists of a text get their instances. */
 export interface ListSource {
   instancesOf(role: string): readonly ListedInstance[]
   /** Gets what each list leaves out, also if that is nothing or everything. */

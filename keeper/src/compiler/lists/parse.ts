@@ -22,7 +22,6 @@ export interface InstanceList {
   readonly printed: ReadonlyMap<string, boolean>
 }
 
-/** An error in a template, at an offset of its text. */
 export class TemplateError extends Error {
   readonly offset: number
 

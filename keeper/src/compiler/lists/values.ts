@@ -21,7 +21,6 @@ export const rolesListedIn = (value: Json): string[] => [
   ...new Set([...listTexts(value)].flatMap(([text]) => listsIn(text).map(({ role }) => role))),
 ]
 
-/** The errors and warnings about the lists of a value. */
 export function listFaults(value: Json): SchemaFault[] {
   const roles = new Set<string>()
   return [...listTexts(value)].flatMap(([text, pointer]): SchemaFault[] => {

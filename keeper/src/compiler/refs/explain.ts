@@ -27,7 +27,6 @@ interface Explainable {
   readonly schemaHash?: string
 }
 
-/** The configs and blobs that an explanation is made from. */
 export interface ExplainSource {
   /** A config as it is live (or was compiled); undefined when there is none. */
   config(name: string): Explainable | undefined
@@ -54,7 +53,6 @@ export interface Layer {
   readonly value?: Json
 }
 
-/** Where a value came from. */
 export interface Explanation {
   readonly name: string
   readonly pointer: string

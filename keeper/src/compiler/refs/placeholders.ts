@@ -67,7 +67,6 @@ export function eachTemplate(value: Json, visit: (text: string, pointer: string)
   }
 }
 
-/** The syntax errors in the placeholders of a string. */
 export function placeholderProblems(text: string, pointer: string): Issue[] {
   const found = placeholdersIn(text)
   const issues = found.flatMap((one): Issue[] => {

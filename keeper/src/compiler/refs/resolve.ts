@@ -5,7 +5,6 @@ import { child, copy, isArray, isObject, type Json, shown } from '../text/json.j
 import { placeholdersIn, placeOfPlaceholder, type Ref } from './placeholders.js'
 import type { RefTarget } from './target.js'
 
-/** A value with its references resolved. */
 export interface Resolved {
   readonly value: Json
   /** Pointer of each string that had references → its text as written. */
@@ -15,7 +14,6 @@ export interface Resolved {
   readonly faults: readonly { readonly pointer: string; readonly rule: string; readonly message: string }[]
 }
 
-/** The references of one config, bound to their targets. */
 export class BoundRefs {
   /** Overlays of other configs that change a referenced value. They come after the config's own. */
   readonly overlays: ConfigOverlay[] = []

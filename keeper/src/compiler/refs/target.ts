@@ -30,7 +30,6 @@ interface VariantValue {
 
 type Blobs = ReadonlyMap<string, Uint8Array>
 
-/** Cache of each config's targets, by pointer. */
 const known = new WeakMap<CompiledConfig, Map<string, RefTarget>>()
 
 /** What a compiled config has at `pointer`. It is looked up once, however many configs reference it. */

@@ -45,7 +45,6 @@ export type Pause = () => Promise<void>
 
 const noInstances: Lists = { of: async () => [], leftOut() {} }
 
-/** The warnings about what the role files of a compiled directory render. */
 export async function roleNeedWarnings({ configs, blobs }: CompileOutput): Promise<Diagnostic[]> {
   const directory = new Directory(configs, blobs, async () => {})
   const needs = directory.needs()

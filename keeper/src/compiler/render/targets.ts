@@ -1,5 +1,3 @@
-/** The files that a role file renders. */
-
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { roleOfFile } from '../../model/role.js'

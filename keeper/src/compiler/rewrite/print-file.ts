@@ -1,5 +1,3 @@
-/** Chooses the format of a rendered file, and prints it. */
-
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Format } from '../formats/parse.js'

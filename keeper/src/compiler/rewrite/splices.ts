@@ -69,7 +69,6 @@ export class Splices {
     return start === 0 || this.text[start - 1] === '\n' ? this.text.slice(start, offset) : undefined
   }
 
-  /** What the sticky `pattern` matches at `offset`. */
   matchAt(pattern: RegExp, offset: number): RegExpExecArray | null {
     pattern.lastIndex = offset
     return pattern.exec(this.text)

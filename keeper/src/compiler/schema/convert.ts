@@ -18,7 +18,6 @@ import {
 import { toUnit } from '../text/units.js'
 import { walkSchema } from './walk.js'
 
-/** Does the schema use the keyword `unit`? */
 export function usesUnits(schema: Json): boolean {
   if (isArray(schema)) return schema.some(usesUnits)
   return isObject(schema) && (typeof schema.unit === 'string' || Object.values(schema).some(usesUnits))
@@ -31,7 +30,6 @@ export function usesUnits(schema: Json): boolean {
 export const applyUnits = (root: Json, schema: Json, value: Json): Json =>
   walkSchema(root, schema, value, (schemas, part) => schemas.reduce(inUnit, part))
 
-/** The pointer and the unit of each number that has one. */
 export function unitsIn(schema: Json, value: Json): [pointer: string, unit: string][] {
   const found: [string, string][] = []
   walkSchema(schema, schema, value, (schemas, part, path) => {

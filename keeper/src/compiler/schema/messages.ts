@@ -4,7 +4,6 @@ import type { Issue } from '../text/finding.js'
 import { child, int64Of, isArray, isObject, type Json, shown } from '../text/json.js'
 import { GO_DURATION, units } from '../text/units.js'
 
-/** An error that a schema finds in a value. */
 export interface SchemaFault extends Issue {
   readonly pointer: string
   /** JSON pointer into the schema. */
@@ -48,7 +47,6 @@ const missing: MessageWriter = ({ missingProperty, property }, _, pointer) => ({
   message: `missing required property ${JSON.stringify(missingProperty)}${property ? ` (required by ${JSON.stringify(property)})` : ''}`,
 })
 
-/** Keyword → its message. */
 const messages: Readonly<Record<string, MessageWriter>> = {
   type: ({ type }, error) => ({
     message: `expected ${typeText(type, error)}${got(error)}${typeHint(String(type), error.data)}`,

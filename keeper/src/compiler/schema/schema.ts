@@ -15,7 +15,6 @@ import { unknownWords } from './unknown-words.js'
 import { quietKeyword, thriftyOptions, type Validators, validatorsOf } from './validators.js'
 import { dataKeywords, namingKeywords } from './walk.js'
 
-/** A JSON Schema ready for use. */
 export interface ConfigSchema {
   /** As written. */
   readonly source: Json
@@ -52,7 +51,6 @@ export class SchemaCompiler {
   readonly #narrowed = new LRUCache<string, Validators>({ max: narrowedMax })
   readonly #instances = new Map<string, { readonly ajv: Ajv; warnings: string[]; used: number }>()
 
-  /** Compiles the text of a schema file. */
   compile(text: string): SchemaResult {
     const result = this.#known.get(text) ?? this.#read(text)
     this.#known.set(text, result)

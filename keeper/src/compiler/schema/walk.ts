@@ -1,5 +1,3 @@
-/** Finds the subschemas that apply to a value. */
-
 import { at, below, isArray, isObject, itemsOf, type Json, type JsonObject, steps } from '../text/json.js'
 
 /** Under these keywords, the keys are names that the user chose. */
@@ -52,7 +50,6 @@ export function schemasBelow(root: Json, schemas: Schemas, container: Json | und
 export const ownSchemasBelow = (schema: JsonObject, container: Json | undefined, key: string): (Json | undefined)[] =>
   isArray(container) ? [ofItem(schema, Number(key))] : ofMember(schema, key)
 
-/** The schema that `$ref` names. */
 export const targetOf = (root: Json, { $ref }: JsonObject): Json | undefined =>
   typeof $ref === 'string' && $ref.startsWith('#') ? at(root, decode($ref)) : undefined
 

@@ -1,5 +1,3 @@
-/** The schema of the access file, `_keeper/access.yaml`. */
-
 import { limits } from '../../base/limits.js'
 import { permissions } from '../../model/records/access.js'
 

@@ -55,7 +55,6 @@ function read(text: string): NamedFormats {
   return setting === undefined || checkFormats(setting, '').length > 0 ? noFormats : new NamedFormats(setting)
 }
 
-/** The errors in the setting. */
 export function checkFormats(setting: Json, pointer: string): Issue[] {
   const rule = 'settings/invalid'
   if (!isObject(setting))

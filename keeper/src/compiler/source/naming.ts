@@ -41,7 +41,6 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 
 /** The command line reads it. It lies among the configs if they fill the whole repository. */
 export const SITES_FILE = 'keeper-sites.yaml'
-/** The folder of Keeper's own files. */
 export const keeperFolder = '_keeper'
 const likeKeeperFolder = /^_+keepers?$/i
 export const settingsPath = `${keeperFolder}/settings.yaml`

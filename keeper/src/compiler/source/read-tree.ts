@@ -29,7 +29,6 @@ export const tooLargeRule = 'limit/tree'
 const splitHint =
   'keep several directories, each below a first folder of its own, and apply each as a source (keeper apply DIR --source NAME)'
 
-/** The result of one read of the directory. */
 export interface DirectoryReading {
   readonly tree: SourceTree
   /** Identity of the directory: changes when another one takes its place. */
@@ -74,7 +73,6 @@ export class DirectoryReader {
     return this.#newest.formats
   }
 
-  /** Reads the whole directory. */
   async read(): Promise<DirectoryReading> {
     const walk = new TreeWalk(await realpath(this.#dir), this.#known, { follower: this.#follower })
     walk.formats = this.formats

@@ -26,7 +26,6 @@ export class DeclaredAudiences {
     this.#folders = this.all.filter(({ pattern }) => pattern.endsWith('/*'))
   }
 
-  /** The audience that the settings declare for a config, if they do. */
   of(name: string): DeclaredAudience | undefined {
     return this.#byName.get(name) ?? this.#folders.find(({ pattern }) => fits(pattern, name))
   }

@@ -14,7 +14,6 @@ import { checkFormats, NamedFormats, noFormats } from './named-formats.js'
 import { settingsPath } from './naming.js'
 import { DeclaredAudiences, fits } from './settings-audiences.js'
 
-/** What `_keeper/settings.yaml` says. */
 export interface Settings {
   /** Labels from the weakest to the strongest. */
   readonly overlayOrder: readonly string[]
@@ -24,7 +23,6 @@ export interface Settings {
   readonly flatProperties: readonly string[]
   readonly formats: NamedFormats
   audienceOf(name: string): Selector
-  /** Checks the settings against the names of all configs. */
   problemsWith(names: readonly string[]): Diagnostic[]
   /** Warns of the patterns in `formats` that fit none of the files. */
   unusedFormats(files: readonly SourceFile[]): Diagnostic[]

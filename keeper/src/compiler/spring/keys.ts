@@ -19,7 +19,6 @@ export interface Property {
 /** The first index in a name, and what follows it. */
 export const indexPattern = /\[(\d+)\](.*)/s
 
-/** The properties of the document at the pointer `at`. */
 export function propertiesOf(document: Json, at: string): Property[] {
   const properties: Property[] = []
   const visit = (table: Json, above: readonly string[], pointer: string): void => {

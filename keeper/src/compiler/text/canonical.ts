@@ -10,7 +10,6 @@ import { isArray, isObject, type Json, type JsonObject } from './json.js'
  */
 export const canonicalJson = (value: Json): Uint8Array => encodeText(canonicalText(value))
 
-/** canonicalJson as a string. */
 export const canonicalText = (value: Json): string => (isInOrder(value) ? exactJson(value) : sortedText(value))
 
 function sortedText(value: Json): string {

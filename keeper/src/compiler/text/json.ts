@@ -11,10 +11,8 @@ export const isObject = (value: Json | undefined): value is JsonObject =>
 
 export const isArray = (value: Json | undefined): value is readonly Json[] => Array.isArray(value)
 
-/** The items of an array; none for any other value. */
 export const itemsOf = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
 
-/** The name of a JSON type. */
 export type TypeName = 'object' | 'array' | 'string' | 'number' | 'boolean' | 'null'
 
 export function typeName(value: Json): TypeName {

@@ -57,7 +57,6 @@ export function decodeVerbatim(bytes: Uint8Array): Decoded {
   return { issue: { rule: isUtf16 ? 'text/utf8' : 'text/binary', message } }
 }
 
-/** The text of a file that compiled. */
 export function sourceText(bytes: Uint8Array): string {
   const decoded = decodeSource(bytes)
   return 'text' in decoded ? decoded.text : ''

@@ -45,7 +45,6 @@ interface Unit {
 
 const duration = (scale: bigint): Unit => ({ suffixes: durations, scale, examples: '"300ms", "5s", "5m", "2h"' })
 
-/** Values of the schema keyword `unit`. */
 export const units: Readonly<Record<string, Unit>> = {
   ms: duration(MS),
   s: duration(SECOND),
@@ -54,7 +53,6 @@ export const units: Readonly<Record<string, Unit>> = {
   bytes: { suffixes: sizes, scale: 1n, examples: '"512B", "64KiB", "10MB"' },
 }
 
-/** A pattern for the quantities of a unit, for editors. */
 export function quantityPattern({ suffixes }: Unit): string {
   const one = `(?:\\d+(?:\\.\\d*)?|\\.\\d+) ?(?:${Object.keys(suffixes).join('|')})`
   return `^[-+]?(?:0|${suffixes === sizes ? one : `(?:${one} ?)+`})$`

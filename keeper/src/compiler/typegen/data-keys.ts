@@ -85,7 +85,6 @@ const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
 const tableNames = words(`aliases annotations env environment features flags headers hosts labels map mapping metadata
   regions tags tenants users variables vars weights zones`)
 
-/** Words that the names of settings are made of. */
 const settingWords =
   words(`addr address allow attempt auth backoff batch bind broker buf buffer burst byte ca cache capacity
   cert client command config conn connect connection count database db deadline debug delay deny dial dir directory disable

@@ -10,7 +10,6 @@ import { draftOf } from './infer.js'
 import type { TypedConfig } from './typed-configs.js'
 
 export interface DraftFile extends SourceFile {
-  /** The config's name. */
   readonly name: string
 }
 

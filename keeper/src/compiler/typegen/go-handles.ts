@@ -6,7 +6,6 @@ import { type NameFor, pascal } from './go-schema.js'
 /** The module that sdk/go/go.mod declares. */
 export const goSdkModule: string = 'example.com/keeper'
 
-/** A config and the Go type of its value. */
 export interface GoConfig {
   readonly name: string
   readonly typeName: string

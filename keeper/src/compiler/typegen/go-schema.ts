@@ -3,7 +3,6 @@ import { at, isArray, isObject, itemsOf, type Json, type JsonObject, typeName } 
 import { GO_DURATION } from '../text/units.js'
 import { any, type DurationUnit, type GoField, type GoType, plain } from './go-types.js'
 
-/** A named type that the module declares. */
 export interface GoDeclaration {
   readonly name: string
   /** The fields of a struct, or the type that this name is declared as. */

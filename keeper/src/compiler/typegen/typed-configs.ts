@@ -8,7 +8,6 @@ import { sourceText } from '../text/text.js'
 import type { CompiledConfig, CompileOutput, SourceTree } from '../types.js'
 import { WrittenValues } from './written.js'
 
-/** One config, as far as its type depends on it. */
 export interface TypedConfig {
   readonly name: string
   /** Absent if the config has no schema. */
@@ -20,7 +19,6 @@ export interface TypedConfig {
   readonly written: WrittenValues
 }
 
-/** The part of a generated module that belongs to one config. */
 export interface ModuleSection {
   readonly name: string
   readonly text: string
@@ -60,7 +58,6 @@ const valuesOf = (config: CompiledConfig, output: CompileOutput): Json[] =>
     return bytes ? [parseExact(decodeText(bytes))] : []
   })
 
-/** A generated module. */
 export interface GeneratedTypes {
   readonly text: string
   readonly sections: readonly ModuleSection[]

@@ -42,7 +42,6 @@ export class ResultCache {
     this.#entries = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ length }) => length + overheadBytes })
   }
 
-  /** The memory that the entries take. */
   get bytes(): number {
     return this.#entries.calculatedSize
   }

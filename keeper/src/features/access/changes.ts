@@ -19,7 +19,6 @@ import type { GuardedChange } from './types.js'
 
 export interface ChangeContext {
   readonly store: StoreReader
-  /** Looks up the rights of principals. */
   readonly gate: Pick<Gate, 'rightsOf'>
   readonly tokens: Pick<Tokens, 'valid'>
   /** True if the client port requests client certificates. */

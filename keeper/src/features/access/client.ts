@@ -8,7 +8,6 @@ import { lacks, type Requester, type Rule } from './rules.js'
 import { forbiddenSource, isOfSource, mayOnSource, type SourceUse } from './sources.js'
 import { table } from './table.js'
 
-/** What a client needs of the gate that identified it. */
 export interface Authority {
   readonly store: StoreReader
   readonly isEnforced: boolean
@@ -23,7 +22,6 @@ export interface Authority {
 /** The rule for an operation that table.ts does not list: only administrators may call it. */
 const unlisted: Rule = { needs: ['all'] }
 
-/** The rights of one client. */
 export class ClientRights implements Rights, Requester {
   readonly principal: string
   readonly principals: readonly string[]

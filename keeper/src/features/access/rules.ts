@@ -11,16 +11,13 @@ import { ALL_NAMES, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { SourceUse } from './sources.js'
 
-/** The client that a rule is applied to. */
 export interface Requester extends Pick<Rights, 'principal' | 'may' | 'mayBelow' | 'require' | 'refused'> {
   readonly store: StoreReader
-  /** Whether the client has the permission on at least one name. */
   maySome(permission: Permission): boolean
   /** Throws unless the client may apply or plan a directory as this source. */
   requireSource(use: SourceUse): void
 }
 
-/** The permission rule of one operation. */
 export interface Rule {
   /** The client needs at least one of these permissions, on at least one name. */
   readonly needs: readonly [Permission, ...Permission[]] | 'nothing'
@@ -71,7 +68,6 @@ export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, 
 export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, requester: Requester): boolean =>
   !`${cluster}${role}`.includes('/') && requester.may('join', `${cluster}/${role}/${instance}`)
 
-/** A config, and the labels of the process that asks for it. */
 export interface ConfigRequest {
   readonly namespace: string
   readonly name: string

@@ -15,7 +15,6 @@ import type { StoreReader } from '../../store/types.js'
 
 const SOURCE = 'source:'
 
-/** The client that the rules are applied to. */
 export interface SourceRequester {
   readonly store: StoreReader
   readonly principal: string
@@ -68,7 +67,6 @@ export function forbiddenSource(requester: SourceRequester, grants: Grants, use:
   return permissions.some((one) => mayPublishAs(requester, grants, one, use)) ? undefined : `${SOURCE}${source}`
 }
 
-/** The name of the live settings in the source of a config. */
 export function settingsFor(store: StoreReader, namespace: string, config: string): string | undefined {
   const catalog = catalogOf(store)
   const contents = catalog.contentsOf(catalog.ownerOf(namespace, prefixOf(config)) ?? '')
@@ -123,7 +121,6 @@ const byLine = (grants: Grants, permission: Permission, name: string): boolean =
 const covers = (grants: Grants, permission: Permission, name: string): boolean =>
   byLine(grants, permission, roleOfFile(name) ?? name)
 
-/** The files of one source in one namespace. */
 class Content {
   readonly namespace: string
   /** The names of its configs, except for the source's own files. */

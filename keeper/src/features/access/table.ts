@@ -34,7 +34,6 @@ const reader: Rule = { needs: ['read'] }
 /** Operations of a process on its own session. Its hello frame has passed `requireJoin`. */
 const joined: Rule = { needs: ['join', 'agent'] }
 
-/** Requires the permission on the name in a field of the request. */
 const on = (permission: Permission, field = 'name'): Rule => ({
   needs: [permission],
   check: (request: Body, requester) => requester.require(permission, String(request[field])),
@@ -46,7 +45,6 @@ const everywhere = (permission: Permission): Rule => ({
   check: (_request, requester) => requester.require(permission, ALL_NAMES),
 })
 
-/** Requires the permission on every process that the request's `target` matches. */
 const onTarget = (permission: Permission): Rule => ({
   needs: [permission],
   check: ({ target }: { target: string }, requester) => requireTarget(requester, permission, target),
@@ -115,7 +113,6 @@ const lock: Rule = {
   check: ({ name }: Plain.LockAcquire, requester) => requester.require('write', `kv:${name}`),
 }
 
-/** The rule for storing or removing a secret. */
 const storing: Rule = {
   needs: ['publish', 'write'],
   check: ({ name }: Body, requester) =>

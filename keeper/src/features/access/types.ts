@@ -13,7 +13,6 @@ export interface GuardedChange {
   readonly permission: 'publish' | 'undo' | 'approve' | 'read'
   /** True for a plan or a dry run. It is checked like the real change, unless the client may only read. */
   readonly isPlan?: boolean
-  /** The operations of its transaction. */
   readonly operations: readonly Operation[]
   /** The new record of every config that it changes. */
   readonly records: readonly ConfigRecord[]
@@ -32,7 +31,6 @@ export type CheckChange = (change: GuardedChange) => readonly string[]
 /** Collects warnings from other members. It is called for a change that has passed `CheckChange`. */
 export type CollectChangeWarnings = (change: Pick<GuardedChange, 'records' | 'blob'>) => Promise<readonly string[]>
 
-/** What the access file says of one host. */
 export interface HostRights {
   /** The names that cover the roles which the host may run; undefined if it may run all. */
   readonly on: readonly string[] | undefined

@@ -76,7 +76,6 @@ export interface ConfigFeature extends Feature {
   readonly forProblems: Pick<ProblemSources, 'sessionsOf' | 'readerRows' | 'undoState'>
   /** Why this member believes that the keepers have lost changes; undefined if it does not. */
   wentBack(): string | undefined
-  /** The directory that this member watches, if it has one. */
   watched(): readonly DirectoryState[]
   /** Listens for change sets published through this member. Returns the unsubscribe function. */
   onPublished(listener: (published: Published) => void): () => void

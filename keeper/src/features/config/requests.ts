@@ -1,5 +1,3 @@
-/** The requests that change configs. */
-
 import type { CompileOutput, SourceFile, SourceTree } from '../../compiler/types.js'
 import type { Checkout } from '../../model/records/config.js'
 import type { Wave } from '../../model/waves.js'
@@ -61,7 +59,6 @@ export interface EditRequest extends ChangeRequest {
   readonly onCompiled?: (output: CompileOutput) => void
 }
 
-/** Who asks, and where. */
 type Requested = Pick<ChangeRequest, 'namespace' | 'principal' | 'rights' | 'request'>
 
 export interface ReleaseRequest extends Requested {
@@ -69,7 +66,6 @@ export interface ReleaseRequest extends Requested {
   readonly author?: string
 }
 
-/** The decision on a parked change set. */
 export interface DecisionRequest extends Requested {
   /** An id or an id prefix. */
   readonly id: string

@@ -13,7 +13,6 @@ import { below, isObject, type Json, withValue } from '../../compiler/text/json.
 import { sourceText } from '../../compiler/text/text.js'
 import type { SourceFile } from '../../compiler/types.js'
 
-/** A file of a live config. */
 export interface LiveSource extends SourceFile {
   readonly format?: string
 }

@@ -54,10 +54,8 @@ export interface PublishView extends StagingView, SecretsView {
   /** The revision at which the config was first published; 0 if it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined
-  /** True if the change in waves with this id is done. */
   hasWaveEnded(id: string): boolean
   approval(id: string): ApprovalRecord | undefined
-  /** The names of the held configs. */
   heldNames(): readonly string[]
   /** The names of all configs, including removed ones. */
   configNames(): readonly string[]
@@ -87,7 +85,6 @@ export interface PublishView extends StagingView, SecretsView {
   watched(revision: number): Watched | undefined
 }
 
-/** One path of a base value that changed. */
 export interface PathDelta {
   /** JSON pointer. */
   readonly pointer: string
@@ -97,7 +94,6 @@ export interface PathDelta {
   readonly after?: string
 }
 
-/** What a change set does to one config. */
 export interface ConfigDelta {
   readonly name: string
   readonly kind: 'added' | 'changed' | 'removed'
@@ -119,7 +115,6 @@ export interface Sides {
   blob(hash: string): Uint8Array | undefined
 }
 
-/** Who publishes, and how. */
 export interface PublishOptions {
   readonly source: string
   readonly author: string
@@ -254,7 +249,6 @@ export interface ChangeSetPlan {
   readonly problems: readonly KeeperError[]
 }
 
-/** The fields of every change request. */
 export interface ChangeRequest {
   readonly namespace?: string
   readonly author: string
@@ -315,7 +309,6 @@ export interface PublishResult {
   readonly deltas: readonly ConfigDelta[]
   /** The processes that the change set touches. Absent if that is not known. */
   readonly touches?: readonly TouchGroup[]
-  /** Warnings and notes of the compile. */
   readonly diagnostics: readonly Diagnostic[]
   /** Held configs, which were skipped while the rest was published. */
   readonly held?: readonly HeldName[]
@@ -341,7 +334,6 @@ export interface Published {
   readonly by: Pick<PublishOptions, 'source' | 'author' | 'reason' | 'action'>
 }
 
-/** Configs and sources in `keeper status`. */
 export type ConfigStatus = Pick<
   StatusResponse,
   'configs' | 'holds' | 'held' | 'pending' | 'parked' | 'unowned' | 'sources' | 'labels'

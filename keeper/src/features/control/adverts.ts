@@ -1,5 +1,3 @@
-/** The metadata and the weight in the reports of a process. */
-
 import { isDeepStrictEqual } from 'node:util'
 import type { Life__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -26,7 +24,6 @@ const advertIn = ({ metadata, weight }: Life__Output): Advert => ({
   ...(weight !== undefined && { weight }),
 })
 
-/** Whether the newest report has another advert than the one that was accepted. */
 export function hasNewAdvert({ report, advert }: RowLife): boolean {
   if (advert) return !isDeepStrictEqual(advertIn(report), advert.value)
   return report.weight !== undefined || Object.keys(report.metadata).length > 0

@@ -16,7 +16,6 @@ interface Row {
   presence: Presence
 }
 
-/** What a list says besides its instances. */
 export interface ListHead {
   readonly slots: number
   readonly isIncomplete: boolean
@@ -174,7 +173,6 @@ export class FollowedRole {
     this.#rows.delete(name)
   }
 
-  /** Sets the head, for the next batch. */
   setHead({ slots, isIncomplete }: ListHead): void {
     if (slots === this.#slots && isIncomplete === this.#isIncomplete) return
     this.#slots = slots
@@ -196,7 +194,6 @@ export class FollowedRole {
     this.#send(frames, false)
   }
 
-  /** Sends the loads that changed to the followers that want them. */
   sendLoads(loads: Readonly<Record<string, number>>): void {
     const peers: PeerView[] = []
     for (const [name, load] of Object.entries(loads)) {

@@ -6,7 +6,6 @@ import type { LockRecord, SlotRecord } from '../../model/records/control.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import type { Actor } from '../../runtime/transact.js'
 
-/** The fields of a slot or lock record that identify its holder. */
 export type Holder = Pick<SlotRecord & LockRecord, 'session' | 'incarnation' | 'ttlMs' | 'epoch'>
 
 /** Whether the session or incarnation belongs to the holder's process, which may have rejoined with a new session. */

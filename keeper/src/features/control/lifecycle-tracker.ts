@@ -23,7 +23,6 @@ import { acceptAdvert, advertWaitMs, checkAdvert, hasNewAdvert } from './adverts
 import { Arrivals, isArriving } from './arrivals.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
-/** A session whose process has reported its lifecycle state. */
 type Reporting = Session & { readonly life: RowLife }
 
 const isReporting = (session: Session | undefined): session is Reporting => session?.life !== undefined
@@ -315,6 +314,5 @@ function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: nu
 const stateOf = (state: Life__Output['state']): LifeStateName =>
   String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeStateName
 
-/** Converts a lifecycle state to its protobuf enum name. */
 export const wireStateOf = (state: LifeStateName): `LIFE_STATE_${Uppercase<LifeStateName>}` =>
   `LIFE_STATE_${state.toUpperCase() as Uppercase<LifeStateName>}`

@@ -252,7 +252,6 @@ export class PresenceFeed implements Controller {
     this.batches.note(role)
   }
 
-  /** Returns the loads of the role's processes that are connected to this member. */
   #ownLoads(role: string): Loads {
     const loads: Record<string, number> = {}
     for (const { path, life } of this.#sessions.all())

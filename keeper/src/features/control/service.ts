@@ -47,7 +47,6 @@ export interface OperationsContext extends Platform {
   /** Called after `keeper start`, to end the stops that agents hold. Rejects if a process stays stopped. */
   readonly onStart?: ((paths: readonly string[]) => Promise<void>) | undefined
   readonly progressOf: (id: string) => Promise<readonly ProcessProgress[]>
-  /** Commands that the processes of all members serve. */
   readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   /** The eligible instances, best first. */
   readonly discover: (request: DiscoverQuery) => Promise<readonly Instance[]>

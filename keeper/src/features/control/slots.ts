@@ -17,7 +17,6 @@ import type { SessionEnds } from './holders.js'
 import { isProcessOf } from './holders.js'
 import { UntakenSlots } from './untaken-slots.js'
 
-/** The lifecycle state that a process reported. */
 type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
 
 /** Whether a process has released the slot that it got with `epoch`. Each slot that it gets has a greater epoch. */
@@ -70,14 +69,12 @@ export function slotsInForce(store: StoreReader, role: string): number {
   return newest?.record.of ?? slots
 }
 
-/** The numbers of a role's slots that nobody holds. */
 export function vacantSlotsOf(store: StoreReader, role: string): number[] {
   const held = readSlots(store, role).filter(({ record, life }) => life && !hasGivenBack(life, record.epoch))
   const numbers = new Set(held.map(({ number }) => number))
   return Array.from({ length: slotsInForce(store, role) }, (_, number) => number).filter((one) => !numbers.has(one))
 }
 
-/** Slots that nobody holds, of all roles. */
 export const vacantSlots = (store: StoreReader): number =>
   readRoleNames(store).reduce((sum, role) => sum + vacantSlotsOf(store, role).length, 0)
 

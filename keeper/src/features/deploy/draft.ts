@@ -1,5 +1,3 @@
-/** A plan, and the draft through which the rules for one role write into it. */
-
 import type { ProcessCause, Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
@@ -32,7 +30,6 @@ export type Move = Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>
 export class RoleDraft {
   readonly fleet: Fleet
   readonly role: DeployedRole
-  /** The health of the role's wanted instances. */
   readonly healths: ReadonlyMap<DeployedInstance, Health>
   readonly #plan: DeployPlan
   readonly #disruptions: Disruption[] = []

@@ -57,7 +57,6 @@ export interface Fleet extends Moment {
   readonly abilities?: ReadonlyMap<string, AbilityRecord>
   /** The preflight checks of programs that agents were asked for, by record path. */
   readonly preflights?: ReadonlyMap<string, PreflightRecord>
-  /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, LiveAgent>
   /** The access file's limits on a host. Default: none. */
   rightsOf?(host: string): HostRights

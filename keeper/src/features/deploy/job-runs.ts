@@ -1,5 +1,3 @@
-/** Writes the history of job runs, and lists it for `keeper runs`. */
-
 import type { JobRun, RunsRequest__Output, RunsResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'

@@ -27,7 +27,6 @@ export interface JobContext {
   nextGeneration(why: string): PlacementRecord
 }
 
-/** The next placement of a job, or why it waits. */
 export interface JobStep {
   readonly next?: PlacementRecord | undefined
   readonly wait?: string | undefined

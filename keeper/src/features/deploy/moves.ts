@@ -66,7 +66,6 @@ export class Moves {
     return this.pinOf(instance) === instance.placement.host
   }
 
-  /** Chooses a host for an unplaced instance. */
   place(instance: DeployedInstance): HostChoice {
     const release = this.#releaseOf(instance)
     const { path, placement } = instance
@@ -108,7 +107,6 @@ export class Moves {
     return host?.drained ? `host ${at} is drained` : `host ${at} no longer fits its role`
   }
 
-  /** Chooses another host for a placed instance. */
   elsewhere(instance: PlacedInstance, among: (host: string) => boolean = () => true): HostChoice {
     const { path, placement } = instance
     const pin = this.pinOf(instance)

@@ -16,7 +16,6 @@ import type { DeployedRole } from './roles.js'
 import { HostChooser, type Load } from './spread.js'
 import { Updates } from './updates.js'
 
-/** What the roles of one plan share. */
 export interface PlanRound {
   readonly fleet: Fleet
   readonly loads: Map<string, Load>
@@ -56,7 +55,6 @@ export class RolePlanner {
     this.#updates = new Updates(this.#draft, this.#moves)
   }
 
-  /** Adds the role's steps and waits to the plan. */
   plan(): void {
     for (const instance of this.#surplus) if (isPlaced(instance)) this.#remove(instance)
     for (const instance of this.#wanted) {
@@ -86,7 +84,6 @@ export class RolePlanner {
     draft.step(instance, { ...next, leaving: true, job: jobFor(this.#fleet, this.#role) })
   }
 
-  /** Chooses a host for an instance that has none. */
   #place(instance: DeployedInstance): void {
     const draft = this.#draft
     const { path, placement } = instance

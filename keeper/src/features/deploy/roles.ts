@@ -32,7 +32,6 @@ export interface DeployedRole
   readonly oldArtefact: WantedArtefact | undefined
   /** Returns the program that an instance should run: during a rollout the old one, until a step reaches it. */
   releaseFor(instance: string): Release
-  /** Has a running rollout reached this instance? */
   isReachedByRollout(instance: string): boolean
   /** True if the rollout's old program uses the SDK. A new process then counts as up only after it opens a session. */
   readonly mustJoin: boolean
@@ -79,7 +78,6 @@ export function readDeployedRole(store: StoreReader, name: string): DeployedRole
   }
 }
 
-/** The roles with `deploy`, by name. */
 export function readDeployedRoles(store: StoreReader): Map<string, DeployedRole> {
   const names = readRoleNames(store).filter((name) => name.split('/').length === 2)
   return new Map(names.flatMap((name) => readDeployedRole(store, name) ?? []).map((role) => [role.name, role]))

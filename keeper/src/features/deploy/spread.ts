@@ -29,7 +29,6 @@ export function loadsOf({ instances }: Fleet): Map<string, Load> {
   return loads
 }
 
-/** A request to find a host for an instance. */
 export interface Search {
   readonly instance: DeployedInstance
   readonly release: Release

@@ -1,5 +1,3 @@
-/** The interfaces between this feature and others. */
-
 import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
 import type { Labels } from '../../model/audience.js'
@@ -8,7 +6,6 @@ import type { Masking } from '../../session/wire/free-text.js'
 import type { HostRule } from '../access/types.js'
 import type { Platform } from '../feature.js'
 
-/** The secrets of processes, by their labels. */
 export interface ProcessSecrets {
   /** Returns a mask for the secrets of the processes with any of these label sets. */
   of(namespace: string, ...labels: readonly Labels[]): Masking
@@ -38,12 +35,10 @@ export interface Agent {
   mayRun(role: string): boolean
 }
 
-/** How other features reach agents. */
 export interface Agents {
   /** Returns the agent behind a session. Throws E_PERMISSION if the session is not an agent's. */
   agentOf(session: Session): Agent
   /** Sends a request to a host's agent. Rejects with E_HOST_SILENT, E_TOO_MANY or E_NOT_FOUND. */
   ask<Answer>(host: string, question: Question): Promise<Answer>
-  /** The mask for the secrets of an instance on a host. */
   maskOf(host: string, path: string): Masking
 }

@@ -1,5 +1,3 @@
-/** Builds the views of hosts and deployed instances for the command line and for rollouts. */
-
 import { isSameArtefact } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { currentRun, instanceOf, roleOf } from '../../model/process.js'

@@ -23,7 +23,6 @@ import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../
 import { wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 
-/** The client's identity and request id. */
 export interface KvRequester {
   readonly principal: string
   readonly requestId?: RequestId

@@ -52,7 +52,6 @@ export class Agreement {
   requireOpenable(): void {
     // A member encrypts with its first key. Its other keys only decrypt.
     const [key] = this.settings.sealingKeys
-    // The names of the members that lack this key.
     const without = key === undefined ? [] : lacking(this.#members(), key)
     if (key === undefined || without.length === 0) return
     const [names, one] = [without.join(', '), without[0]]

@@ -22,7 +22,6 @@ export interface ClusterContext extends Platform {
   readonly agreement: Pick<Agreement, 'disagreements'>
   /** Warnings about this keeper, such as a certificate that expires soon. */
   readonly warnings: () => readonly string[]
-  /** The part of the status that the config feature provides. */
   readonly configStatus: (namespace: string) => ConfigStatus
   /** The age at which a backup is too old; 0 if none is. */
   readonly backupMaxAgeMs: number

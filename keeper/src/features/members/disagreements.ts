@@ -5,7 +5,6 @@ import type { ErrorCode } from '../../base/errors.js'
 import type { MemberSettings } from '../../model/member-settings.js'
 import type { MemberRecord } from '../../model/records.js'
 
-/** A member whose record has its settings. */
 export interface Announced {
   readonly name: string
   readonly settings: MemberSettings
@@ -31,7 +30,6 @@ export const disagreements = (members: readonly Announced[]): Disagreement[] => 
   ...compared.flatMap((setting) => differing(members, setting)),
 ]
 
-/** The names of the members that lack the sealing key. */
 export const lacking = (members: readonly Announced[], key: string): string[] =>
   members.filter(({ settings }) => !settings.sealingKeys.includes(key)).map(({ name }) => name)
 
@@ -42,7 +40,6 @@ export const labelText = (labels: MemberSettings['labels']): string =>
     .sort()
     .join(',') || 'none'
 
-/** The `keeper serve` flags that set these labels. */
 export const labelFlags = (labels: MemberSettings['labels']): string =>
   Object.keys(labels).length === 0 ? 'no --label' : `--label ${labelText(labels).replaceAll(',', ' --label ')}`
 

@@ -21,7 +21,6 @@ export interface MembersFeatureOptions
   readonly clients: () => readonly string[]
 }
 
-/** Membership of the keeper cluster, its status, and snapshots. */
 export function membersFeature(platform: Platform, options: MembersFeatureOptions): Feature {
   const { member, memberName, version } = platform
   const { agreement, place, clients } = options

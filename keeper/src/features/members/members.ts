@@ -189,7 +189,6 @@ export class Members {
     return isFinished && member.memberList().every(({ voter }) => voter)
   }
 
-  /** Updates this member's own record if it is out of date. */
   async #announce(): Promise<void> {
     const { member, own, founders } = this.#options
     const { identity } = member.status()

@@ -1,5 +1,3 @@
-/** Reads the member records, and joins them with the Raft configuration. */
-
 import { readRecord, readRecords, type Stored } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member } from '../../node/types.js'

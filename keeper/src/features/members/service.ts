@@ -7,7 +7,6 @@ import type { Platform } from '../feature.js'
 import type { Members } from './members.js'
 import type { MembersAnswer, MemberView } from './types.js'
 
-/** keeper.v1.Members: lists and changes the members of the keeper cluster. */
 export function membersService({ member, quorum, clock }: Platform, members: Members, calls: Calls): MembersHandlers {
   const response = (answer: MembersAnswer) => ({
     memberId: answer.id,

@@ -45,7 +45,6 @@ export interface ClusterOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** The disk, transport and addresses that a member needs to start. */
 export interface MemberSetup {
   readonly disk: MemberDisk
   readonly transport: TcpTransport
@@ -215,7 +214,6 @@ async function askToJoin(address: string, folder: string, options: ClusterOption
   }
 }
 
-/** Serves join requests on the peer port. */
 function answerJoins(listener: PeerListener, join: (request: JoinRequest) => Promise<JoinAnswer>): void {
   listener.onQuestion(topic, async ({ name, folder, format }) => {
     if (typeof name !== 'string' || typeof folder !== 'string' || typeof format !== 'number')

@@ -44,7 +44,6 @@ export interface MembersAnswer {
   readonly members: readonly MemberView[]
 }
 
-/** The request of a keeper that starts with --join. */
 export interface JoinRequest {
   readonly name: string
   /** The random id of its data folder. */

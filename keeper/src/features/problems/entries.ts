@@ -1,5 +1,3 @@
-/** Builds the timeline entries for the opening and the closing of a problem. */
-
 import { isGuarded } from '../../model/problems/list.js'
 import { plainWords } from '../../model/problems/texts.js'
 import { instanceOf } from '../../model/process.js'

@@ -72,7 +72,6 @@ export class ProblemProfiles {
     this.#options = options
   }
 
-  /** The `profile` field to store in the problem's record. */
   of(record: ProblemRecord): ProblemProfile | undefined {
     const kind = profileKindOf(record)
     if (!kind) return undefined

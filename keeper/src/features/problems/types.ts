@@ -1,5 +1,3 @@
-/** The interfaces between the problem list and other features. */
-
 import type { BridgeFault } from '../../model/bridge.js'
 import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Crowding, Problem, ProblemFacts } from '../../model/records/problem.js'
@@ -37,7 +35,6 @@ export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 're
 export interface MemberSources {
   keeperState(): Pick<KeeperState, 'disagreements' | 'certificates' | 'warnings' | 'sources' | 'wentBack'>
   readonly rows: Rows
-  /** The sessions at this member that read a config. */
   sessionsOf(namespace: string, name: string): readonly Session[]
   /** The ledger rows of the programs that read a config from this member by HTTP. */
   readerRows(namespace: string, name: string): readonly LedgerEntry[]
@@ -50,7 +47,6 @@ export interface ProblemSources extends MemberSources {
   accessWarnings(): readonly string[]
   /** On the leader: the faults of the ZooKeeper bridge. */
   bridgeFaults(): readonly BridgeFault[]
-  /** The numbers of a role's slots that nobody holds. */
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and how long it has been blocked. */
   rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>

@@ -7,7 +7,6 @@ import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { HealthCounts } from './health-counts.js'
 
-/** The metrics of each role for `/metrics`. */
 export function roleMetrics(
   { member: { store }, quorum }: Pick<Platform, 'member' | 'quorum'>,
   counts: HealthCounts,

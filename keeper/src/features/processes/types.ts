@@ -1,5 +1,3 @@
-/** How other features read the rows of processes. */
-
 import type { Moment } from '../../model/health.js'
 import type { LiveRow, RowFilter } from '../../model/status/row.js'
 
@@ -15,7 +13,6 @@ export interface GatheredRows {
 export type NotHealthy = (moment: Moment) => readonly string[]
 
 export interface Rows {
-  /** The rows of this member's processes. */
   here(filter: RowFilter): LiveRow[]
   /** The rows of all members, by one call to each. */
   gather(filter: RowFilter): Promise<GatheredRows>

@@ -47,7 +47,6 @@ export const rolloutsService = (context: ServiceContext, calls: Calls): Rollouts
 const isDefault = ({ namespace }: { readonly namespace: string }): boolean =>
   (namespace || DEFAULT_NAMESPACE) === DEFAULT_NAMESPACE
 
-/** The rollouts that match a request, each with its matching roles. */
 function matching(
   store: StoreReader,
   { namespace, target }: Pick<RolloutsRequest__Output, 'namespace' | 'target'>,

@@ -40,7 +40,6 @@ export interface SecretsOptions {
   readonly requireOpenable?: () => void
 }
 
-/** The author and context of a change. */
 export interface ChangeOrigin {
   readonly namespace: string
   readonly principal: string
@@ -57,7 +56,6 @@ export interface SecretView {
   readonly name: string
   readonly record: SecretRecord
   readonly revision: number
-  /** True if this keeper can decrypt the secret. */
   readonly opens: boolean
   readonly usedBy: readonly string[]
 }

@@ -7,7 +7,6 @@ import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { RollOutSecret, SecretCheck, SecretReach } from '../config/types.js'
 import type { Secrets, SecretView } from './secrets.js'
 
-/** What the config feature does for a new value. */
 export interface SecretDelivery {
   readonly rollOut: RollOutSecret
   readonly reach: SecretReach

@@ -1,5 +1,3 @@
-/** The interfaces between this feature and others. */
-
 import type { ProcessProfile } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { Agents } from '../deploy/types.js'

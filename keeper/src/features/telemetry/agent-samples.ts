@@ -14,7 +14,6 @@ import type { LastHour } from './last-hour.js'
 export interface AgentSampling {
   readonly store: StoreReader
   readonly hour: Pick<LastHour, 'add'>
-  /** Whether a process is connected to this member. */
   readonly isHere: (path: string) => boolean
   /** Returns the resource usage of a host's processes, by path. Rejects if the host's agent does not answer. */
   readonly usageAt: (host: string) => Promise<Readonly<Record<string, { cores: number; rssBytes: number }>>>

@@ -13,7 +13,6 @@ import { isOfIncident, type KeptProfile } from './kept-profiles.js'
 import { switchedOff } from './switch.js'
 
 export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
-  /** Whether a process is connected to this member. */
   readonly isHere: (path: string) => boolean
   /** Takes the routine profiles of a process and keeps them. Never rejects. */
   readonly capture: (path: string) => Promise<{ readonly pauseMs?: number; readonly error?: string }>

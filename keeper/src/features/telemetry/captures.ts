@@ -18,7 +18,6 @@ const COMMAND = 'keeper:profile'
 interface Capture {
   readonly session: Session
   readonly kind: ProfileKind
-  /** The capture's priority, from `rankOf`. */
   readonly rank: number
   /** Set once a capture of higher rank preempts this one: the callbacks that wait for this one to end. */
   waiting?: (() => void)[]
@@ -169,7 +168,6 @@ export class Captures {
     cancel()
   }
 
-  /** Cancels the captures of each process for which `errorOf` returns an error. */
   #cancel(errorOf: (path: string) => KeeperError | undefined): void {
     for (const [id, { session, reject }] of this.#captures) {
       const error = errorOf(session.path)

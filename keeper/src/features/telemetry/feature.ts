@@ -37,17 +37,14 @@ import { usageOf } from './usage.js'
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   /** The file for this member's resource totals by revision. Samples are saved beside it. Undefined: save nothing. */
   readonly file: string | undefined
-  /** The folder for stored profiles. */
   readonly profilesFolder: string
   readonly sessions: LocalSessions
-  /** Returns the mask that hides the secrets of a process. */
   readonly maskOf: (path: string) => Masking
 }
 
 export interface TelemetryFeature extends Feature {
   /** The newest sample of a process here, as clients get it. */
   usageOf(session: Session): ProcessUsage | undefined
-  /** Takes the profiles that problems link to. */
   readonly forProblems: ProblemProfiler
   readonly compareCanary: CompareCanary
   /** Gives the stacks of a Go process, as a goroutine profile. */

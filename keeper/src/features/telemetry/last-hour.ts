@@ -44,7 +44,6 @@ type SavedHistory = Seen & SavedSeries & { readonly path: string }
 
 const WRITE_CHARS = 256 * 1024
 
-/** Estimates the memory that a history uses. */
 const bytesOf = ({ series, configs }: InstanceHistory): number =>
   configs.reduce(
     (sum, { reason }) => sum + 100 + reason.length,

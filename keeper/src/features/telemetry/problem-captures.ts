@@ -25,7 +25,6 @@ import type { UnaskedProfiles } from './unasked.js'
 export interface ProblemCapturesOptions extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
   readonly unasked: Pick<UnaskedProfiles, 'refusal' | 'takeAllHere'>
   readonly archive: Pick<Archive, 'list'>
-  /** The profiles on this member's disk. */
   readonly kept: Pick<KeptProfiles, 'list'>
   /** `stallIntervalMs` is the time between a process's last two long stalls, or 0 if that is unknown. */
   readonly samples: Pick<Samples, 'stallIntervalMs'>
@@ -44,7 +43,6 @@ export class ProblemCaptures implements ProblemProfiler {
   readonly #options: ProblemCapturesOptions
   /** The keys of the captures that run here. */
   readonly #running = new Set<string>()
-  /** Asks a member to run a capture. */
   readonly #take: MemberCall<ProblemCapture, TakenProfile>
   /** Asks a member whether it runs the capture with a key, or has already stored its profile (`taken`). */
   readonly #find: MemberCall<string, { isRunning: boolean; taken: TakenProfile | undefined }>

@@ -46,7 +46,6 @@ function readOne({ value, rate, histogram }: MetricReading__Output): Reading | u
 
 const isNumber = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value)
 
-/** Sums of one metric over samples. */
 export interface MetricSum {
   count: number
   sum: number

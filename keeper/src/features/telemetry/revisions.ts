@@ -77,7 +77,6 @@ export class RevisionSums {
   }
 }
 
-/** The sums of several members as one. */
 export function mergeRevisions(lists: readonly SumList[]): SumList {
   const merged: Sums = new Map()
   for (const list of lists) addList(merged, list)

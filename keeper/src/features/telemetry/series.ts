@@ -14,7 +14,6 @@ const peakFields: readonly Field[] = ['stallUs', 'rssBytes', ...runtimeFields]
 /** A sample, or a minute of them. A `metric` that was not read is NaN. */
 export type Point = Readonly<Record<Field, number>>
 
-/** The start of one process of the instance. */
 export interface Start {
   readonly id: string
   readonly at: number

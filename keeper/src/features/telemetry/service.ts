@@ -23,7 +23,6 @@ export interface TelemetryContext extends Platform {
   readonly past: LookingBack
 }
 
-/** keeper.v1.Telemetry: resource usage and profiles. */
 export function telemetryService(context: TelemetryContext, all: Calls): TelemetryHandlers {
   const calls = all.inDefaultNamespace()
   const { member, quorum, samples, profiles, archive, past } = context

@@ -5,7 +5,6 @@ import type { Sample } from '../../model/samples.js'
 export const profileKinds = ['cpu', 'heap', 'goroutine', 'mutex'] as const
 export type ProfileKind = (typeof profileKinds)[number]
 
-/** The kinds on the wire. */
 export const orderKinds = {
   cpu: 'PROFILE_KIND_CPU',
   heap: 'PROFILE_KIND_HEAP',
@@ -52,7 +51,6 @@ export interface HourPart {
   }
 }
 
-/** A request for the profile of a problem. */
 export interface ProblemCapture {
   /** Identifies the problem. No second profile is taken under one key. */
   readonly key: string

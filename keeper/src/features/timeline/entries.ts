@@ -61,7 +61,6 @@ const entryMakers: Readonly<Record<string, EntryMaker>> = {
   seat: (event, path) => (event.type === 'put' ? leaseTaken(decodeRecord('seat', event.kv.value), path) : undefined),
 }
 
-/** Kinds of records whose changes the timeline has. */
 export const recordedKinds = Object.keys(entryMakers) as RecordKind[]
 
 function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {

@@ -17,7 +17,6 @@ import type { Platform } from '../feature.js'
 import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
 
-/** The part of keeper.v1.Control that reads the timeline. */
 export function eventsService(platform: Platform, calls: Calls): Pick<ControlHandlers, 'Events'> {
   return { Events: calls.serverStream((request, sink, caller) => streamEvents(platform, request, sink, caller)) }
 }

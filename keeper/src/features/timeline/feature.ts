@@ -6,11 +6,9 @@ import type { ProcessRefusal } from './refusals.js'
 import { refusalNotes } from './refusals.js'
 
 export interface TimelineFeature extends Feature {
-  /** Records that a process refused a config. */
   refused(fact: ProcessRefusal): void
 }
 
-/** Records and serves the cluster's event history (`keeper events`). */
 export function timelineFeature(platform: Platform): TimelineFeature {
   const refusals = refusalNotes()
   return {

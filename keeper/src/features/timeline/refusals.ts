@@ -4,7 +4,6 @@ import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
 import { TimelineNotes } from '../../runtime/notes.js'
 
-/** A process refused a config that it was sent. */
 export interface ProcessRefusal {
   readonly namespace: string
   readonly name: string

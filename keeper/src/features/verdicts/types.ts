@@ -1,5 +1,3 @@
-/** What the leader's watches share in one round. */
-
 import type { Rollout } from '../../model/rollout/record.js'
 import type { LiveRow } from '../../model/status/row.js'
 import type { Examination } from '../../model/verdict/examination.js'
@@ -13,7 +11,6 @@ export interface WatchRound extends Scene {
   readonly exceptions: ReadonlySet<string>
   /** By config: the revision of the newest change that is being watched and is no undo. */
   readonly newest: ReadonlyMap<string, number>
-  /** The running rollouts. */
   readonly rollouts: readonly Rollout[]
   isCurrentAt(revision: number): boolean
   waitOf(path: string): Wait | undefined

@@ -16,7 +16,6 @@ import type { Watcher, ZnodeWatches } from './watches.js'
 import { FrameCutter, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 import { knownCode, readWrite, writeAnswer, writeTypes, type ZooKeeperWrite } from './writes.js'
 
-/** What the connections of a port share. */
 export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   /** True if the port requests client certificates. */
   readonly mutual: boolean

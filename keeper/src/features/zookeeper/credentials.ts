@@ -29,7 +29,6 @@ const schemes = new Map<string, (id: string) => boolean>([
   ['x509', (id) => id.includes('=')],
 ])
 
-/** Whether the identity has a supported scheme and a well-formed id. */
 export const isKnownIdentity = ({ scheme, id }: AuthIdentity): boolean => schemes.get(scheme)?.(id) ?? false
 
 const sha1 = (bytes: Uint8Array | string): Buffer => createHash('sha1').update(bytes).digest()

@@ -17,7 +17,6 @@ export interface ConnectedClient {
 
 interface CheckedPort {
   clients(): Iterable<ConnectedClient>
-  /** Is it a user of the JAAS file? */
   hasUser(name: string): boolean
 }
 

@@ -19,7 +19,6 @@ export interface SessionPaths {
 
 interface Listing {
   readonly shown: readonly SessionPaths[]
-  /** Say what the listing lacks. */
   readonly notes: readonly string[]
 }
 

@@ -146,7 +146,6 @@ export class ZooKeeperPort {
     })
   }
 
-  /** Serves one client. */
   accept(socket: Socket): void {
     if (socket.destroyed) return
     // A client may half-close after its last request, as `echo ruok | nc` does.

@@ -172,7 +172,6 @@ function findWatches(from: JuteReader, { watches, watcher }: ReadContext, remove
   return Code.ok
 }
 
-/** One list of paths in `setWatches`. */
 interface WatchList {
   readonly kind: number
   /** The event that the client has missed since it saw the zxid `seen`. */

@@ -13,11 +13,9 @@ const GSSAPI_TAG = 0x60
 /** The token for the client, with the user once the password is proven; or why the login has failed. */
 export type SaslStep = { readonly token: Buffer; readonly user?: string } | { readonly failure: string }
 
-/** The login of one connection. */
 export class SaslLogin {
   readonly #users: ReadonlyMap<string, string> | undefined
   readonly #random: Pick<Random, 'bytes'>
-  /** The nonce of the pending challenge. */
   #nonce: string | undefined
 
   constructor(users: ReadonlyMap<string, string> | undefined, random: Pick<Random, 'bytes'>) {

@@ -1,6 +1,5 @@
 import type { HostPort } from '../../base/address.js'
 
-/** How a keeper serves ZooKeeper's clients. */
 export interface ZooKeeperOptions {
   readonly listen: HostPort
   /**

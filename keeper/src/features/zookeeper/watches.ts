@@ -1,5 +1,3 @@
-/** The watches of all connections to this keeper. */
-
 import { limits } from '../../base/limits.js'
 import { parentOf } from '../../store/tree/tree.js'
 import { EventType, type NodeEvent } from '../../store/tree/types.js'
@@ -26,7 +24,6 @@ export interface Watcher {
 
 type WatchLimits = Readonly<Record<'zkWatchBytesMax' | 'zkConnectionWatchBytesMax', number>>
 
-/** Estimates the memory that a watch on the path uses. */
 const bytesOf = (path: string): number => 300 + path.length
 
 export class ZnodeWatches {

@@ -4,7 +4,6 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Acl, Znode } from '../../store/tree/types.js'
 
-/** Types of requests. */
 export const Op = {
   create: 1,
   delete: 2,
@@ -80,7 +79,6 @@ export class FrameCutter {
     return this.#gather(4 + length)
   }
 
-  /** Counts the complete frames in the buffer. */
   count(): number {
     for (let count = 0, at = 0; ; count++) {
       const length = this.peekInt(at) ?? -1
@@ -225,7 +223,6 @@ export class JuteWriter {
     return this
   }
 
-  /** Begins the answer to a request. */
   reply(xid: number, zxid: number, code: number): this {
     return this.begin().int(xid).long(zxid).int(code)
   }

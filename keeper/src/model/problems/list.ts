@@ -1,5 +1,3 @@
-/** Reads the list of problems. */
-
 import type { StoreReader } from '../../store/types.js'
 import { readRecords } from '../read.js'
 import { ACCESS_CONFIG } from '../records/access.js'
@@ -8,7 +6,6 @@ import { problemKinds } from '../records/problem.js'
 import type { HealthCause } from '../records/process.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 
-/** The kind of problem that an unhealthy process has. */
 export const kindsByCause: Readonly<Record<HealthCause, ProblemKind>> = {
   unplaced: 'not-running',
   'cannot-start': 'not-running',

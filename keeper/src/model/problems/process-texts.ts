@@ -1,5 +1,3 @@
-/** The wording of problems of processes, slots and jobs. */
-
 import type { Problem } from '../records/problem.js'
 import { instance, type PhrasePart, type ProblemText, type ProblemTexts, type Sentence, verbatim } from './sentence.js'
 

@@ -18,7 +18,6 @@ export type NameKind = (typeof nameKinds)[number]
 export const kindOf = (name: string): NameKind | undefined =>
   nameKinds.find((kind) => name[kind.length] === ':' && name.startsWith(kind))
 
-/** One line of the access file. */
 export interface AccessLine {
   /** A principal; `*` stands for any text. */
   readonly who: string

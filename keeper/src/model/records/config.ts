@@ -1,5 +1,3 @@
-/** Records of configs: live values, history, sources, holds and parked change sets. */
-
 /**
  * Who gets a config: every given label must match; cluster, role and instance are labels too. `nobody` matches no
  * process.
@@ -154,7 +152,6 @@ export interface WaveRecord {
   readonly endedWallMs: number
 }
 
-/** What a change set did to a secret. */
 export interface ChangedSecret {
   readonly name: string
   /** The version after the change; 0 if it removed the secret. */
@@ -247,7 +244,6 @@ export interface Guard {
 
 /** The effects of an intervention (a rollback, an undo or an edit), besides the new values. */
 export interface ParkedIntervention {
-  /** The configs that the intervention puts on hold. */
   readonly holds: readonly string[]
   /** The id of the change set that the intervention undoes. */
   readonly undoes?: string

@@ -1,5 +1,3 @@
-/** Records of control: the lifecycle of processes, slots, locks, commands and event handlers. */
-
 import type { FiredSpan } from '../firings.js'
 import type { Authored } from './config.js'
 import type { Problem } from './problem.js'

@@ -23,11 +23,9 @@ export interface JobRunRecord {
   readonly reason: string
   /** `reason` as data. */
   readonly endCause?: ProcessCause | undefined
-  /** How many firings were skipped. */
   readonly skipped?: number
 }
 
-/** The totals of a run's attempts. */
 export interface Attempts {
   readonly attempts: number
   readonly failures: number

@@ -1,5 +1,3 @@
-/** Records of processes: their identities, their sessions, and their final states. */
-
 import type { ProcessCause } from '@keeper/agent'
 import type { LifeRecord } from './control.js'
 
@@ -87,7 +85,6 @@ export interface Refusal {
   readonly lacksPermission?: boolean
 }
 
-/** The names of the configs that an instance reads, by its final state. */
 export function configsRead(final: FinalStateRecord | undefined): readonly string[] {
   const own = Object.keys(final?.applied ?? {})
   return own.length > 0 ? own : (final?.configsBefore ?? [])
@@ -112,7 +109,6 @@ export interface ProcessIdentity {
   readonly host: string
   readonly pid: number
   readonly sdk: string
-  /** The version of the program, if it reports one. */
   readonly version?: string
 }
 

@@ -1,10 +1,7 @@
-/** Records of rollouts. */
-
 import type { Authored, Decision } from './config.js'
 import type { HealthCause } from './process.js'
 import type { ErrorDoubt, Tally } from './verdict.js'
 
-/** The progress of a rollout in one role. */
 export interface RoleRollout {
   /** `cluster/role` */
   readonly role: string
@@ -74,7 +71,6 @@ export interface CanaryProfiles {
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
 export interface RolloutRecord extends Authored {
   readonly v: 1
-  /** The id of the change set. */
   readonly id: string
   readonly source: string
   /** The configs that a revert of the rollout restores: all in the change set, except the access file. */

@@ -1,5 +1,3 @@
-/** Records of secrets, and the syntax by which configs name them. */
-
 import { limits } from '../../base/limits.js'
 import type { Sealed } from '../../base/sealing.js'
 import type { Authored } from './config.js'
@@ -61,7 +59,6 @@ export interface SecretPlain {
 /** Matches `${secret:NAME}` and `${secret:NAME|url}`. It is global, so use it only with `replace` or `matchAll`. */
 export const secretPlaceholder = /\$\{secret:([^{}]*?)(\|url)?\}/g
 
-/** True if a text, or a config's JSON, has a placeholder of this secret. */
 export const hasPlaceholderOf = (text: string, name: string): boolean =>
   text.matchAll(secretPlaceholder).some(([, found]) => found === name)
 
@@ -69,7 +66,6 @@ export const hasPlaceholderOf = (text: string, name: string): boolean =>
 export const urlEncoded = (text: string): string =>
   encodeURIComponent(text).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/** True if this is a valid name for a secret. */
 export const isSecretName = (name: string): boolean => /^[a-z0-9](?:[a-z0-9._/-]{0,126}[a-z0-9])?$/i.test(name)
 
 /** The associated data for encrypting a secret. */

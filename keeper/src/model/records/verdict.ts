@@ -3,7 +3,6 @@
 import type { RequestCounts } from '../error-periods.js'
 import type { Decision } from './config.js'
 
-/** Why a verdict is what it is. */
 export type Cause =
   | ('proven' | 'untried' | 'cleared')
   | ('refused' | 'failed' | 'errors' | 'harm' | 'vanished' | 'cannot-run' | 'went-back')

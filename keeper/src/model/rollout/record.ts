@@ -52,7 +52,6 @@ export class Rollout implements Stored<RolloutRecord> {
     return this.isNewProgram(role, deployed) && this.hasReached(role, labels.instance ?? '')
   }
 
-  /** True if this revision of the role file has the program that the rollout deploys. */
   isNewProgram(role: string, revision: number): boolean {
     const { restarts } = this.part(role) ?? {}
     if (!restarts || revision === this.revision || restarts.sameAs.includes(revision)) return true
@@ -63,7 +62,6 @@ export class Rollout implements Stored<RolloutRecord> {
 
 export const isAtLastStep = ({ step, turns }: RoleRollout): boolean => step >= turns.length
 
-/** The watch of the current step. */
 export const watchOf = (part: RoleRollout): number =>
   isAtLastStep(part) && !part.isPromoted ? (part.lastWatchMs ?? part.watchMs) : part.watchMs
 
@@ -95,7 +93,6 @@ export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =
     .kvs.map((kv) => rolloutOf(store, kv))
     .sort((a, b) => b.revision - a.revision)
 
-/** The running rollout of a role, and the role's part of it. */
 export function readRunningRollout(
   store: StoreReader,
   role: string,
@@ -111,7 +108,6 @@ export interface Staged {
   readonly before: Stored<ConfigRecord> | undefined
 }
 
-/** The id of the rollout of a config that has `stagedFrom`. */
 export const rolloutIdOf = ({ stagedBy, changeSet }: ConfigRecord): string => stagedBy?.id ?? changeSet
 
 /** Returns a config's rollout and its previous revision; undefined if the config reached all processes at once. */

@@ -3,7 +3,6 @@ import { limits } from '../../base/limits.js'
 const share = '(?:100|[1-9][0-9]?(?:\\.[0-9]+)?|0\\.0*[1-9][0-9]*)%'
 const label = '[^=,\\s]+=[^=,\\s]+'
 
-/** `rollout` in a role file. */
 export const rolloutSchema = {
   type: 'object',
   additionalProperties: false,

@@ -17,7 +17,6 @@ import type { Touches } from '../touches.js'
 import type { Rollout } from './record.js'
 import { holdersByStep, instancesByStep } from './steps.js'
 
-/** A new config record, and the record that it replaces. */
 export interface ConfigDraft extends ConfigChange {
   /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
@@ -25,7 +24,6 @@ export interface ConfigDraft extends ConfigChange {
   readonly inPlaceOf?: ConfigRecord
 }
 
-/** The part of the store that staging reads. */
 export interface StagingView extends TouchView {
   readonly revision: number
   /** It changes with each restore. Absent in a view that plans no publish. */
@@ -33,7 +31,6 @@ export interface StagingView extends TouchView {
   slotHolders(role: string): ReadonlySet<string>
 }
 
-/** What a change set does to one role that has a role file. */
 interface RoleChange extends RoleSpecs {
   readonly drafts: readonly ConfigDraft[]
 }
@@ -70,7 +67,6 @@ export interface StagingOptions {
   readonly watchMs?: number | undefined
 }
 
-/** Plans the rollouts of a change set. */
 export function planStaging(
   view: StagingView,
   change: StagedChange,

@@ -1,5 +1,3 @@
-/** The writes that begin, advance and end a rollout. */
-
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'

@@ -4,7 +4,6 @@ import { limits } from '../../base/limits.js'
 import type { Expectation } from '../role.js'
 import type { Measure } from '../samples.js'
 
-/** One expectation, with what the process has reported for it. */
 export interface ExpectedMetric extends Expectation {
   /** The latest values, oldest first. `isSinceChange`: the process ran the change in the whole period of the sample. */
   readonly values: readonly (Measure & { readonly isSinceChange: boolean })[]
@@ -56,7 +55,6 @@ function stateOfPasses(passes: readonly boolean[]): MetricState {
   return misses < passes.length ? 'met' : 'pending'
 }
 
-/** Judges a metric by its latest values. */
 export const metricStateOf = (metric: ExpectedMetric): MetricState =>
   isMissing(metric) ? 'missing' : stateOfPasses(metric.values.map((value) => meets(metric, value)))
 

@@ -1,5 +1,3 @@
-/** Collects the evidence for `statusOf` from the store. */
-
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { getOrInsert } from '../../base/maps.js'

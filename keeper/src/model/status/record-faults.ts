@@ -1,5 +1,3 @@
-/** The faults of a process that the log shows. */
-
 import { limits } from '../../base/limits.js'
 import { type Health, OUTLIVED_FACTOR } from '../health.js'
 import { jobFaultOf } from '../job.js'

@@ -25,7 +25,6 @@ export interface ProcessStatus {
   readonly faults: readonly Fault[]
   /** For people: what may need a look, though it leaves the process fine. */
   readonly warnings: readonly string[]
-  /** The metrics that its role expects of it. */
   readonly expected: readonly ExpectedMetric[]
 }
 

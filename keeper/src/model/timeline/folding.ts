@@ -1,12 +1,9 @@
-/** Folds each crash loop of the timeline into one line. */
-
 import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../process.js'
 import type { Ending, FinalStateRecord } from '../records/process.js'
 import { endingOf } from '../sentences.js'
 
-/** What a line says of a process, for each ending. */
 export const endingTexts: Readonly<Record<Ending, string>> = {
   left: 'left',
   silent: 'fell silent',
@@ -15,7 +12,6 @@ export const endingTexts: Readonly<Record<Ending, string>> = {
   reported: 'ended',
 }
 
-/** A line of the timeline. */
 export interface TimelineLine {
   readonly revision: number
   readonly wallMs: number

@@ -16,7 +16,6 @@ export class ProcessIndex<Item extends { readonly labels: Readonly<Record<string
       )
   }
 
-  /** The processes of `cluster/role`. */
   ofRole(path: string): readonly Item[] {
     const { cluster = '', role = '' } = labelsOfPath(path)
     return this.#clusters.get(cluster)?.get(role) ?? []

@@ -20,12 +20,10 @@ export interface TouchView {
   processes(): readonly Labels[]
   /** All labels of the processes and agents that this access file would shut out. */
   shutOutBy(accessFile: Uint8Array | undefined): readonly Labels[]
-  /** The records of one instance. */
   process(path: string): Process
   /** True if the instance has or had a session. */
   hasJoined(path: string): boolean
   placed(role: string): readonly Placed[]
-  /** The instances that are unhealthy. */
   unhealthy(role: string): ReadonlySet<string>
   config(name: string): Stored<ConfigRecord> | undefined
   /** Ascending. */
@@ -34,14 +32,12 @@ export interface TouchView {
   blob(hash: string): Uint8Array | undefined
   respelling(before: ConfigRecord, after: ConfigRecord, blob: TouchView['blob']): Respelling
   rollouts(): readonly Rollout[]
-  /** The config names of all role files. */
   roleFiles(): readonly string[]
 }
 
 /** Does a process get its file in another order or spelling? Without `file`, that has the format of its source. */
 export type Respelling = (labels: Labels, file?: string) => boolean
 
-/** A new config record, and the record that it replaces. */
 export interface ConfigChange {
   readonly record: ConfigRecord
   readonly before: Stored<ConfigRecord> | undefined
@@ -93,7 +89,6 @@ export function concerns(role: string): (change: ConfigChange) => boolean {
   return ({ record, before }) => record.name === file || isFor(record) || isFor(before?.record)
 }
 
-/** The paths of the instances that a role file wants. */
 export const wantedBy = (role: string, { deploy }: RoleSpec): string[] => deployedPaths(role, deploy?.count ?? 0)
 
 /** Cache by the labels of a session, because each publish looks at all sessions. */

@@ -16,7 +16,6 @@ import type { ConfigChange, Respelling, Subject, TouchView } from './subjects.js
 /** Gives the hash of the value that a process has of a config; empty if it has none. */
 export type HashOf = (name: string) => string
 
-/** How an agent hands a changed file to its program. */
 export const fileTouchOf = ({ onChange, signal }: Program): Touch =>
   onChange === 'restart' ? 'restart' : signal ? 'signal' : 'file'
 

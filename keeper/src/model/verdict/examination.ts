@@ -40,7 +40,6 @@ const harmKinds: readonly ProblemKind[] = ['unlisted', 'job-failed']
 /** These count only while no process lacks the change. */
 const loadKinds: readonly ProblemKind[] = ['slow', 'memory']
 
-/** The processes of one role at one look. */
 export interface RoleLook {
   readonly terms: Terms
   readonly sightings: readonly Sighting[]

@@ -1,5 +1,3 @@
-/** Reads and writes the stored verdicts. */
-
 import { sinceVersion } from '../../base/cluster-versions.js'
 import { limits } from '../../base/limits.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
@@ -41,7 +39,6 @@ export const readOpenVerdicts = (store: StoreReader): Watched[] =>
     isOpen(record) ? { record, modRevision: kv.modRevision, revision: Number(path) } : [],
   )
 
-/** Begins the watch of what this transaction does. */
 export function writeWatch(writes: Writes, record: Omit<VerdictRecord, 'v'>): void {
   writes.put(recordKey(DEFAULT_NAMESPACE, 'verdict', ''), 'verdict', { v: 1, ...record }, true)
 }

@@ -51,7 +51,6 @@ export class QuorumWatch {
     return isLost && this.#member.status().leader === 0 ? (this.#lost?.wallMs ?? 0) : 0
   }
 
-  /** The newest outage that this member saw. */
   get lastOutage(): Outage | undefined {
     return this.#outage
   }

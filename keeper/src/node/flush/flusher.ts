@@ -139,7 +139,6 @@ export class Flusher {
     this.#isAtFlushPoint ||= isAtFlushPoint && this.#bytes >= this.#parts.policy.logBytes * STAGGER_SHARE_MIN
   }
 
-  /** Starts a flush if one is due and none is running. */
   maybeFlush(): void {
     if (this.#isBlocked || this.#running || (this.#entries === 0 && !this.#retry)) return
     const { clock, policy } = this.#parts

@@ -16,7 +16,6 @@ export interface Vitals {
   readonly trouble?: Trouble | undefined
 }
 
-/** What a member has measured about itself. */
 export interface Measures {
   readonly writeMs: number
   /** How long the write in flight has taken. */

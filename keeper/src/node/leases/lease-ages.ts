@@ -6,7 +6,6 @@ import type { AppliedEntry, OperationResult } from '../../store/types.js'
 import type { Topic } from '../member/topics.js'
 import { type Delays, listDelays, noDelays, readDelays } from './delays.js'
 
-/** Topics of the peer requests about leases. */
 export const renewedTopic = 'leases-renewed'
 /** As `renewedTopic`, with the delays after the ids. */
 export const delayedTopic = 'leases-renewed-delayed'

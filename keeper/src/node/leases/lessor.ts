@@ -9,7 +9,6 @@ import { type Delays, noDelays } from './delays.js'
 import { ExpiryQueue } from './expiry-queue.js'
 import { keyspaces, Renewers } from './renewers.js'
 
-/** What the lessor needs of its member. */
 export interface LessorHost {
   readonly store: StoreReader
   readonly clock: Clock

@@ -25,7 +25,6 @@ export interface RenewalsHost {
   /** The current leader: this member, another one, or unknown. */
   leader(): MemberId | 'self' | undefined
   send(to: MemberId, messages: readonly PeerMessage[]): void
-  /** Runs `run` in the next event loop iteration. */
   nextTurn(run: () => void): void
 }
 

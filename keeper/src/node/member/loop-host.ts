@@ -20,7 +20,6 @@ interface LoopParts extends Pick<ReadyHost, 'feed' | 'checkLeadership' | 'fault'
   readonly reads: ReadRounds
 }
 
-/** Connects the Ready loop to the member's components. */
 export function loopHost(parts: LoopParts): ReadyHost {
   const { disk, log, flusher, state, peers, reads } = parts
   const watched = (write: Promise<void>): Promise<void> => {

@@ -30,7 +30,6 @@ import { ReadyLoop } from './ready-loop.js'
 import { checkTopic, SpaceQuota, spaceTopic } from './space-quota.js'
 import { StatePort } from './state-port.js'
 
-/** The member's callbacks for its components. */
 export interface PartsHost {
   readonly logger: Logger
   /** The error for new requests if the member has stopped or halted. */

@@ -75,7 +75,6 @@ export class Peers implements PeerReceiver {
     if (!this.#parts.halted()) this.#parts.transport?.send(to, messages, atOnce)
   }
 
-  /** Sends Raft's messages, one batch for each peer. */
   sendRaft(messages: readonly Message[]): void {
     const batches = new Map<MemberId, PeerMessage[]>()
     for (const message of messages) {

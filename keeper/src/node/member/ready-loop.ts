@@ -21,7 +21,6 @@ export interface ReadyHost {
   /** Called after each round, because the role, leader or term may have changed. */
   checkLeadership(): void
   fault(error: unknown): void
-  /** Runs `run` in a later event loop iteration. */
   nextTurn(run: () => void): void
 }
 

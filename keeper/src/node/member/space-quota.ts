@@ -12,12 +12,10 @@ import type { Alarm } from '../types.js'
 import type { Topic } from './topics.js'
 
 export interface SpaceQuotaParts {
-  /** This member's Raft state machine. */
   readonly raw: RawNode
   readonly store: StoreReader
   readonly clock: Clock
   readonly quotaBytes: number
-  /** Free space on this member's disk. */
   readonly space: () => DiskSpace
   readonly leader: () => MemberId | 'self' | undefined
   /** Sends a request to another member, and resolves with the response. `topic` selects the handler there. */

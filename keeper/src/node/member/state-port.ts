@@ -53,7 +53,6 @@ export class StatePort {
     this.#confState = parts.confState
   }
 
-  /** The configuration as of the applied index. */
   get confState(): ConfState {
     return this.#confState
   }

@@ -123,7 +123,6 @@ export class Membership {
     })
   }
 
-  /** Records that a message arrived from a member. */
   recordMessageFrom(from: MemberId): void {
     this.#lastSeenAt.set(from, this.#parts.clock.monotonic())
   }

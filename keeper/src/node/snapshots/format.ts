@@ -20,7 +20,6 @@ const blockKinds = { header: 1, records: 2, end: 3 } as const
 /** The size of a block's kind and length. The body follows, and then the 4 bytes of the CRC. */
 const headBytes = 5
 
-/** The metadata at the start of a snapshot file. */
 export interface SnapshotHeader {
   readonly format: number
   readonly clusterId: string
@@ -32,7 +31,6 @@ export interface SnapshotHeader {
   /** Revisions of the store's two keyspaces: `user` holds the clients' keys, and `system` Keeper's own records. */
   readonly userRevision: number
   readonly systemRevision: number
-  /** The number of records in the file. */
   readonly records: number
   /** When the snapshot was taken, in Unix milliseconds. */
   readonly wallMs: number

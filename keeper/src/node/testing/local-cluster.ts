@@ -59,7 +59,6 @@ export class LocalCluster {
   readonly founders: readonly number[]
   readonly members = new Map<number, StartedMember>()
   readonly disks = new Map<number, MemberDisk>()
-  /** Members that are partitioned from all others. */
   readonly cut = new Set<number>()
   readonly #folder: string
   readonly #network: LocalNetwork

@@ -37,7 +37,6 @@ const piecesCache = new WeakMap<Uint8Array, readonly Piece[]>()
 /** Size of the rolling hash's window. */
 const WINDOW_BYTES = 32
 
-/** The end offset of the piece that starts at `from`. */
 function endOfPiece(bytes: Uint8Array, from: number): number {
   const least = from + limits.blobPieceBytesMin
   const end = Math.min(bytes.length, from + limits.blobPieceBytesMax)

@@ -49,7 +49,6 @@ export class GroupCommit {
     return true
   }
 
-  /** Records that `count` commands were appended as the entry at `index`. */
   appended(index: number, count: number): void {
     this.#since = undefined
     this.#cancel?.()

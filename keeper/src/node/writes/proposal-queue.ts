@@ -12,18 +12,15 @@ export interface Bundle {
   readonly foreign: boolean
   /** Called when the leader has appended the commands. */
   placed(place: EntryPlace): void
-  /** Called when the proposal fails. */
   refuse(error: KeeperError): void
 }
 
 /** Bytes for an entry's header: format, timestamp, random seed and command count. */
 const batchHeaderBytes = 64
-/** The size limit for the commands of one entry. */
 export const commandsBytesMax = limits.entryBytesMax - batchHeaderBytes
 
 export interface BundleGroup {
   readonly bundles: readonly Bundle[]
-  /** The number of commands in the bundles. */
   readonly count: number
 }
 
@@ -46,7 +43,6 @@ export class ProposalQueue {
     this.#timeoutTicks = timeoutTicks
   }
 
-  /** The number of queued commands. */
   get count(): number {
     return this.#commands
   }

@@ -16,7 +16,6 @@ export async function proposeBody(
   return result
 }
 
-/** The part of a member that writing blobs needs. */
 export interface BlobProposer extends Proposer {
   readonly store: Pick<StoreReader, 'hasBlob'>
 }

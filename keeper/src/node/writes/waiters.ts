@@ -4,7 +4,6 @@ import type { EntryPlace } from '../../transport/types.js'
 
 /** A caller that waits for the results of consecutive commands in one entry. */
 export interface Waiter {
-  /** Number of commands. */
   readonly count: number
   /** Their outcomes, in order. */
   resolve(results: readonly CommandResult[]): void

@@ -55,7 +55,6 @@ export class WritePath {
     return this.queue.count + this.#waiters.count + this.forwarding.count
   }
 
-  /** Appends the queued proposals, or forwards them to the leader. */
   feed(): void {
     const { role, leader, term } = this.#parts.raw
     this.forwarding.failOlderTerms(term)

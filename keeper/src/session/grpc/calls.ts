@@ -23,7 +23,6 @@ import { ANONYMOUS, askWhileOpen, type Rights } from '../rights.js'
 import { checkNamespace } from '../wire/names.js'
 import { ERROR_TRAILER, publicError, statusBytes, wireStatus } from './wire-status.js'
 
-/** The client of a call. */
 export interface Caller {
   readonly principal: string
   readonly rights: Rights
@@ -35,7 +34,6 @@ export interface Caller {
   readonly request?: ClientRequest
 }
 
-/** Where a streaming handler writes. */
 export interface Sink<Response> {
   /** Returns false if the client is slow. Wait for `writable` before sending more. */
   send(message: Response): boolean

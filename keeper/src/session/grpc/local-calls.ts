@@ -4,7 +4,6 @@ import { KeeperError } from '../../base/errors.js'
 import type { Rights } from '../rights.js'
 import { type Caller, type Calls, callerOf } from './calls.js'
 
-/** The client on whose behalf a call runs. */
 export interface LocalCaller {
   readonly rights: Rights
   /** Ends the call. */

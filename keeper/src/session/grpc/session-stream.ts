@@ -10,7 +10,6 @@ import { statusTrailers } from './wire-status.js'
 const RESPONSE_HEADERS = { ':status': 200, 'grpc-accept-encoding': 'identity', 'content-type': 'application/grpc' }
 const OK_TRAILERS = { 'grpc-status': '0' }
 
-/** What a stream needs of its listener. */
 export interface StreamHost {
   /** Converts a thrown value into an error that the client may see. */
   publicError(thrown: unknown): KeeperError

@@ -1,7 +1,6 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { Calls } from './calls.js'
 
-/** Receives the input of one session stream. */
 export interface StreamHandler {
   /** Receives one message's bytes, without gRPC's prefix. If it throws a KeeperError, that error ends the stream. */
   onFrame(bytes: Uint8Array): void

@@ -33,7 +33,6 @@ export function wireStatus(error: KeeperError): Required<Status> {
 
 export const statusBytes = (error: KeeperError): Buffer => statusCodec.encode(wireStatus(error))
 
-/** Trailers of a session stream. */
 export const statusTrailers = (error: KeeperError): Record<string, string> => ({
   'grpc-status': String(error.kind.grpc),
   'grpc-message': percentEncode(error.message.slice(0, MESSAGE_CHARS_MAX)),

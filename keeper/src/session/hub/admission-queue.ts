@@ -6,7 +6,6 @@
 import type { Clock } from '../../base/clock.js'
 import type { SessionLimits } from '../wire/options.js'
 
-/** A client in the queue. */
 export interface QueuedClient {
   /** True if the client resumes a session. Such clients go first, because a session can expire while it waits. */
   readonly isReturning: boolean

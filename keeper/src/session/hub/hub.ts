@@ -35,9 +35,7 @@ export interface HubStats {
   readonly sessionsEverywhere: number
   /** Frames that arrived on an ended stream, since the start. */
   readonly lateFrames: number
-  /** Hellos received since the start. */
   readonly hellos: number
-  /** Hellos that wait to be admitted. */
   readonly hellosWaiting: number
   /** A lower bound on the processes of a connection burst that still wait to join here; 0 without a burst. */
   readonly crowd: number
@@ -143,7 +141,6 @@ export class SessionHub {
     return this.#table.streamed()
   }
 
-  /** The name of a member. */
   nameOf(member: number): string {
     return member === this.#parts.member.status().identity.memberId
       ? this.#parts.memberName

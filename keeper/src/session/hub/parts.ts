@@ -1,5 +1,3 @@
-/** The components and options that the classes of one hub share. */
-
 import { limits as defaultLimits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Pace } from '../liveness/pace.js'

@@ -8,7 +8,6 @@ import type { Session } from '../stream/session.js'
 import { Leaderless } from './no-leader.js'
 
 export class HeartbeatReplies {
-  /** Stops listening to the member. */
   readonly close: () => void
   readonly #parts: HubComponents
   readonly #table: SessionTable

@@ -29,7 +29,6 @@ export type CallHandlers = { readonly [M in Method]?: CallHandler<M> }
 
 type HandlerOf = <M extends Method>(method: M) => CallHandler<M> | undefined
 
-/** The calls in flight of one session. */
 interface CallsInFlight {
   readonly calls: Map<string, AbortController>
   /** Emits `writable` when the stream takes frames again. */

@@ -11,7 +11,6 @@ import { encodeFrame, goodbyeFrame } from '../wire/frames.js'
 import type { SessionLimits } from '../wire/options.js'
 import type { OutboundStream, Session } from './session.js'
 
-/** What a stream needs of the hub. */
 export interface ClientStreamHost {
   readonly clock: Clock
   readonly limits: SessionLimits

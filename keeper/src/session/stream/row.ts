@@ -9,7 +9,6 @@ import type { LedgerEntry } from '../types.js'
 /** The latest lifecycle report. The feature `control` writes it. Times are monotonic. */
 export interface RowLife {
   report: Life__Output
-  /** The commands that the process serves. */
   commands: readonly CommandInfo__Output[]
   /** The last assignment (its slot, stop flag and timeouts) that the process was sent, as JSON. */
   assigned: string
@@ -19,7 +18,6 @@ export interface RowLife {
   planned?: string
   /** The metadata and weight that its record has or will get, and when they last changed. `report` may have newer ones. */
   advert?: { readonly value: Advert; readonly at: number }
-  /** When it entered its state. */
   stateAt: number
   /** When its health check last passed. */
   probedAt?: number

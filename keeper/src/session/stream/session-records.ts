@@ -69,7 +69,6 @@ export class SessionLog {
     this.#random = random
   }
 
-  /** Returns the session's record from the local store. */
   session(namespace: string, id: bigint): SessionRecord | undefined {
     const kv = this.#get(sessionKey(namespace, id))
     return kv && decodeRecord('session', kv.value)
@@ -140,7 +139,6 @@ export class SessionLog {
     })
   }
 
-  /** Writes the final state of a session that expired or was replaced. */
   async writeFinalState(namespace: string, finalState: FinalStateRecord): Promise<void> {
     const { cluster, role, instance, incarnation } = finalState.identity
     const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))

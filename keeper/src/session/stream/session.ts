@@ -30,7 +30,6 @@ export interface SessionInit {
   readonly member: number
   readonly ttlMs: number
   readonly openedWallMs: number
-  /** When this stream began. */
   readonly attachedAt: MonotonicMs
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean
@@ -120,7 +119,6 @@ export class Session {
     return this.configs?.entries() ?? []
   }
 
-  /** Sends a frame on the stream, if there is one. */
   send(frame: EncodedFrame): void {
     if (this.stream && !this.stream.send(frame)) this.slow = true
   }

@@ -86,7 +86,6 @@ export class SharedLog {
     return results.at(-1)?.revision ?? 0
   }
 
-  /** Writes a member record with the member's client addresses. */
   announce(id: number, ...clients: readonly string[]): void {
     const name = this.members[id - 1]?.name ?? ''
     const record = { v: 1, id, name, folder: '', peer: '', clients, version: '', format: 1, features: 0 } as const

@@ -21,7 +21,6 @@ export class TestHub extends SessionHub {
     this.add(this.configs)
   }
 
-  /** Counts the ledger rows of one config by state. */
   summary(name: string) {
     const rows = this.configs.ledger({ name })
     const count = (test: (row: LedgerEntry) => boolean) => rows.filter(test).length

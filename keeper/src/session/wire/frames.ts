@@ -17,7 +17,6 @@ const retryableCodes: ReadonlySet<string> = new Set([
   'E_HALTED',
 ])
 
-/** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: KeeperError): Required<Status> => ({
   code: error.code,
   message: error.message,

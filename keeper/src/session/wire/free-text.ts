@@ -28,7 +28,6 @@ function isAtLimit(text: string): boolean {
   return (spare >= 0 && spare < 4) || text.length === limits.agentReasonChars
 }
 
-/** Returns a process's text with its secrets masked. */
 export function maskedText(text: string, masking: Masking): string {
   if (masking instanceof KeeperError) return `hidden, because it may hold a secret: ${masking.message}`
   // A truncated text may end with the first part of a secret, which must be masked too.

@@ -66,5 +66,4 @@ export function cutReason(reason: string, bytesMax: number): string {
     .replace(/\uFFFD$/, '')
 }
 
-/** Cuts the pointer of a config's key to the length that reports keep. */
 export const shortKey = (pointer: string): string => cutReason(pointer, allLimits.reportedKeyBytesMax)

@@ -60,7 +60,6 @@ function readEdit(edit: ByteReader): { added: number[]; deleted: number[] } {
   return { added, deleted }
 }
 
-/** Skips a compaction pointer: level and key. */
 function skipCompaction(edit: ByteReader): void {
   edit.uint()
   edit.bytes()

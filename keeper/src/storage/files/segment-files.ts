@@ -13,11 +13,9 @@ const nameOf = (number: number): string => `${String(number).padStart(8, '0')}.s
 const CHUNK_BYTES = 1024 * 1024
 const PAGE_BYTES = 4096
 
-/** The log's segments as files of a folder, each named by its number. */
 export class SegmentFiles implements RawLog {
   readonly segmentBytes: { readonly min: number; readonly max: number }
   readonly #folder: string
-  /** Open files, by segment number. */
   readonly #files = new Map<number, InPlaceFile>()
   #closed = false
 

@@ -20,7 +20,6 @@ export class BlobCache {
     return this.#blobs.get(hash) ?? this.#remembered(hash)
   }
 
-  /** Caches `blob` and returns it. */
   add(hash: string, blob: Buffer): Buffer {
     if (blob.length > limits.blobCachedBytesMax) return this.remember(hash, blob)
     const kept = unpooled(blob)

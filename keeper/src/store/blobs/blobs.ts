@@ -239,7 +239,6 @@ export class Blobs {
     return bytes
   }
 
-  /** Adjusts a piece's reference count. */
   #addReferences(piece: Buffer, more: number): void {
     const manifest = this.#manifest(piece)
     if (manifest) this.#tables.blobs.put(piece, encodeManifest({ ...manifest, users: manifest.users + more }))

@@ -1,5 +1,3 @@
-/** What the codecs of commands, transactions and results share. */
-
 import type { ByteReader } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'

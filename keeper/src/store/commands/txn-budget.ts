@@ -41,6 +41,5 @@ const LEASE_BYTES = 9
 /** The size of a protobuf varint field: one byte for the tag, and one for every 7 bits of the number. */
 const fieldBytes = (number: number): number => (number < 0x80 ? 2 : 1 + fieldBytes(Math.floor(number / 0x80)))
 
-/** The refusal of a transaction. */
 export const tooLarge = (reason: string): KeeperError =>
   new KeeperError('E_TOO_LARGE', `the transaction was not executed: ${reason}`)

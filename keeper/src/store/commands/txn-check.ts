@@ -23,7 +23,6 @@ export function checkTxn(txn: Txn, keyOf: KeyOf, keyspace: Keyspace): void {
   for (const branch of [txn.success, txn.failure]) if (canOverlap(branch)) checkOverlaps(branch, keyOf)
 }
 
-/** True if any branch writes. */
 export function mutates(txn: Txn): boolean {
   return txn.success.some(operationMutates) || txn.failure.some(operationMutates)
 }

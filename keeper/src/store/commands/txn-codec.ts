@@ -1,5 +1,3 @@
-/** Encodes transactions for command-codec.ts. */
-
 import type { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { Compare, Comparison, DeleteOperation, Operation, PutOperation, RangeRequest, Txn } from '../types.js'
 import { expectDepth, natural, readCode, readCount, readList, unknown } from './codec-helpers.js'

@@ -17,7 +17,6 @@ import {
 } from './history-codec.js'
 import { type HistoryPart, packPart, writeIndex } from './parts.js'
 
-/** A chunk is full at this size. */
 const CHUNK_BYTES = 32 * 1024
 /** Includes slack for the last record, so that the buffer rarely has to grow. */
 const CAPACITY_BYTES = CHUNK_BYTES + 4 * 1024
@@ -49,7 +48,6 @@ export const newChunk = (first: number): HistoryChunk => new GrowingChunk(first)
 class GrowingChunk implements HistoryChunk {
   readonly first: number
   readonly #to = new ByteWriter(CAPACITY_BYTES).byte(CHUNK_FORMAT)
-  /** The end offset of each record. */
   readonly #ends: number[] = []
   /** The revisions that need pointers in the sparse format. */
   readonly #pointed: number[] = []

@@ -28,7 +28,6 @@ const POINTER = 0x6b
 
 const keyspaceByte = (keyspace: Keyspace): number => (keyspace === 'user' ? 0 : 1)
 
-/** Key of the chunk that begins with `revision`. */
 export const historyKey = (keyspace: Keyspace, revision: number): Buffer =>
   Buffer.concat([Buffer.of(HISTORY, keyspaceByte(keyspace)), numberBytes(revision)])
 
@@ -97,7 +96,6 @@ function readVersion(from: ByteReader, key: Uint8Array, modRevision: number): Ke
   return { key, value: from.bytes(), createRevision, modRevision, version, lease }
 }
 
-/** Appends the record of one revision. */
 export function writeHistory(to: ByteWriter, events: readonly Event[]): void {
   to.byte(HISTORY_FORMAT).uint(events.length)
   for (const event of events) {

@@ -44,7 +44,6 @@ export interface HistorySource {
   readonly history: History
 }
 
-/** A change of a key. */
 interface Change {
   readonly key: Uint8Array
   readonly revision: number

@@ -19,7 +19,6 @@ const INDEX_STEP_KEYS = 2_000
 
 export class History {
   readonly #keyspace: Keyspace
-  /** Revision of the next record. */
   #next: number
   /** The chunks in order, without gaps. The last one may still grow. */
   #chunks: HistoryChunk[] = []

@@ -56,7 +56,6 @@ export const compareBytes = (left: Uint8Array, right: Uint8Array): number => Buf
 export const contains = (range: KeyRange, key: Uint8Array): boolean =>
   compareBytes(range.low, key) <= 0 && (range.high === undefined || compareBytes(key, range.high) < 0)
 
-/** True if the ranges have a key in common. */
 export const overlap = (one: KeyRange, other: KeyRange): boolean =>
   (other.high === undefined || compareBytes(one.low, other.high) < 0) &&
   (one.high === undefined || compareBytes(other.low, one.high) < 0)
@@ -129,5 +128,4 @@ export function finishRange(
   return { revision, kvs: kept, more, count: request.withoutCount ? 0 : count }
 }
 
-/** The suffix that `revisionSuffix` appends to a key. */
 export const revisionSuffix = (revision: number): string => String(revision).padStart(16, '0')

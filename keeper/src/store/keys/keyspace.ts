@@ -196,7 +196,6 @@ export class KeyspaceState {
     this.compacted = revision
   }
 
-  /** Emits the delete event for a key that was removed from the table. */
   #deleted(kv: KeyValue, change: RevisionEvents): void {
     const tombstone: KeyValue = {
       key: kv.key,

@@ -84,7 +84,6 @@ export function prefixEnd(prefix: Uint8Array): Buffer | undefined {
   return undefined
 }
 
-/** A row of the leases table. */
 export interface LeaseRow {
   readonly ttlSeconds: number
   readonly grantedWallMs: number

@@ -3,7 +3,6 @@
  * from disk on demand, because most large values are old and rarely read.
  */
 
-/** Reads flushed values from disk. */
 export interface FlushedValues {
   /** Binds the source to the current state on disk, because a later snapshot reuses the ids for other values. */
   begin(): void

@@ -33,7 +33,6 @@ import {
 import { PageDirectory, type PagePosition } from './page-directory.js'
 import type { StateHash } from './state-hash.js'
 
-/** What a flush takes from one table. */
 export interface TableChanges {
   readonly pages: readonly Page[]
   /** For each of `pages`: true if it was never flushed before. */
@@ -277,7 +276,6 @@ export class PagedMap {
     this.#values.restored()
   }
 
-  /** Adds every record to `hash`. */
   addTo(hash: StateHash): void {
     this.#directory.visit({ group: 0, page: 0 }, (page) => {
       this.#addPage(page, hash)

@@ -1,5 +1,3 @@
-/** Test helpers for writing blobs and checking the results. */
-
 import { createHash } from 'node:crypto'
 import { limits } from '../../base/limits.js'
 import type { CommandBody, CommandResult } from '../types.js'
@@ -12,7 +10,6 @@ export const same = (found: Uint8Array | undefined, bytes: Buffer): boolean =>
 
 export const code = (result: CommandResult): string => (result.ok ? 'ok' : result.code)
 
-/** The commands that write a blob. */
 export function chunksOf(bytes: Uint8Array, chunkBytes = limits.blobChunkBytes, hash = sha256(bytes)): CommandBody[] {
   const chunks = Math.max(1, Math.ceil(bytes.length / chunkBytes))
   return Array.from({ length: chunks }, (_, chunk) => ({

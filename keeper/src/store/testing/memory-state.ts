@@ -1,5 +1,3 @@
-/** Test helpers: a store on an in-memory disk, and builders for its commands. */
-
 import { decodeText, encodeText } from '../../base/codec.js'
 import { encodeBatch } from '../commands/command-codec.js'
 import { createStore, type Store } from '../store.js'
@@ -63,14 +61,12 @@ export class TestStore {
   index = 0
   term = 1
 
-  /** Applies one entry with these commands. */
   apply(...commands: readonly (Command | CommandBody)[]): AppliedEntry {
     const whole = commands.map((one) => ('body' in one ? one : { principal: 'test', body: one }))
     const data = encodeBatch({ wallMs: 1_000 + this.index, seed: BigInt(this.index), commands: whole })
     return this.store.apply({ index: ++this.index, term: this.term, data })
   }
 
-  /** Applies one command alone. */
   run(command: Command | CommandBody): CommandResult {
     return this.apply(command).results[0] as CommandResult
   }

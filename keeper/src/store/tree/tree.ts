@@ -17,7 +17,6 @@ export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf
 /** The prefix of all paths below a node. */
 export const folderOf = (path: string): string => (path === '/' ? path : `${path}/`)
 
-/** True if `path` is the node `root`, or below it. */
 export const isWithin = (path: string, root: string): boolean =>
   root === '/' || path === root || path.startsWith(`${root}/`)
 

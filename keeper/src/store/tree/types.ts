@@ -111,7 +111,6 @@ export interface ImportedZnode {
   readonly data: Uint8Array | null
 }
 
-/** What the command `tree` does. */
 export type TreeAction =
   /** Creates the first nodes. After a restore from a snapshot, it ends all sessions and raises the zxid. */
   | { readonly kind: 'begin'; readonly storeEpoch: number }
@@ -211,7 +210,6 @@ export interface TreeReader {
   descendants(path: string): number
   /** Paths below `root` that follow the path `after`, parents first. Begin with `after` equal to `root`. */
   below(root: string, after: string, limit: number): string[]
-  /** Paths of the nodes of the bridge. */
   bridged(): string[]
   /** True if the path lies in a subtree that is closed for a migration. */
   isClosed(path: string): boolean

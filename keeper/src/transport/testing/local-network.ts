@@ -2,7 +2,6 @@ import { KeeperError } from '../../base/errors.js'
 import type { MemberId, Message } from '../../raft/types.js'
 import type { PeerMessage, PeerReceiver, StateRecord, Transport } from '../types.js'
 
-/** A batch of messages in flight. */
 export interface MessageBatch {
   readonly from: MemberId
   readonly to: MemberId

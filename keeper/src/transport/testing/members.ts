@@ -14,7 +14,6 @@ import { PeerListener } from '../peer-listener.js'
 import { TcpTransport } from '../tcp-transport.js'
 import type { PeerMessage, PeerReceiver, StateRecord } from '../types.js'
 
-/** A valid Raft message. */
 export const heartbeat = (from: MemberId, to: MemberId, commit = 0): Message => ({
   ...newMessage('MsgHeartbeat', to, from, 1),
   commit,
@@ -156,7 +155,6 @@ export class RawClient {
     return client
   }
 
-  /** Closes all raw clients. */
   static endAll(): void {
     for (const client of RawClient.#all) client.end()
     RawClient.#all.clear()
@@ -186,7 +184,6 @@ export class RawClient {
     return this.frames.splice(0, at + 1)[at] as PeerFrame
   }
 
-  /** Waits for a refusal and returns its code. */
   async refusal(): Promise<string> {
     return readRefusal((await this.next('refusal')).body).code
   }

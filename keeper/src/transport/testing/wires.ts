@@ -36,11 +36,9 @@ export async function socketPair(): Promise<[Socket, Socket]> {
 export class Wire {
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
-  /** Number of connections made through it. */
   connections = 0
   /** Called for each chunk towards the target. Returning true breaks the connection before the chunk arrives. */
   breaks: (chunk: Buffer) => boolean = () => false
-  /** Refuses every connection. */
   down = false
 
   private constructor(to: string) {

@@ -48,7 +48,6 @@ func Into(data []byte, target any, units Units, schema string) ([]Warning, error
 	return d.warnings, err
 }
 
-// decoder is the state of one decoding.
 type decoder struct {
 	document []byte
 	schema   string      // as ConfigChange.units

@@ -107,7 +107,6 @@ func (d *description) addFields(node *pb.TypeNode, t *table, at place) {
 	}
 }
 
-// hasTaggedFields reports whether t is a struct that names the key of some field.
 func hasTaggedFields(t reflect.Type) bool {
 	return t.Kind() == reflect.Struct && slices.ContainsFunc(tableOf(t).fields, func(f *field) bool { return f.libraries != 0 })
 }

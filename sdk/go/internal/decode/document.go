@@ -43,7 +43,6 @@ func (r raw) kind() string {
 	return "number"
 }
 
-// text returns the content of a string.
 func (r raw) text() string {
 	if inner := r[1 : len(r)-1]; bytes.IndexByte(inner, '\\') < 0 && utf8.Valid(inner) {
 		return string(inner)
@@ -53,7 +52,6 @@ func (r raw) text() string {
 	return text
 }
 
-// items yields the items of an array.
 func (r raw) items() iter.Seq[raw] {
 	return func(yield func(raw) bool) {
 		for item, rest := next(r[1:]); item != nil && yield(item); item, rest = next(rest) {

@@ -8,7 +8,6 @@ import (
 	"sync"
 )
 
-// field is a field of a struct, or of a struct that is embedded or inlined in it.
 type field struct {
 	tags
 	id        int
@@ -28,7 +27,6 @@ func (f *field) contains(other *field) bool {
 	return len(f.index) <= len(other.index) && slices.Equal(f.index, other.index[:len(f.index)])
 }
 
-// key is the field's usual key.
 func (f *field) key() string {
 	if len(f.claims) == 0 {
 		return f.goName

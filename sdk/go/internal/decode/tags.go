@@ -8,7 +8,6 @@ import (
 	"unicode"
 )
 
-// libraries is a set of the libraries whose tags a field or a struct has.
 type libraries uint8
 
 const (
@@ -26,13 +25,11 @@ var foreign = []struct {
 	tag     string
 }{{libTOML, "toml"}, {libYAML, "yaml"}, {libMapstructure, "mapstructure"}}
 
-// tagName is the key that a foreign tag gives a field.
 type tagName struct {
 	library libraries
 	key     string
 }
 
-// tags is what the tags of one field say.
 type tags struct {
 	libraries libraries // those that read the field
 	jsonName  string
@@ -107,7 +104,6 @@ func isJSONName(name string) bool {
 	})
 }
 
-// librariesOf returns the libraries that the fields of a struct have tags of.
 func librariesOf(t reflect.Type) (found libraries) {
 	for field := range t.Fields() {
 		found |= tagsOf(field).libraries

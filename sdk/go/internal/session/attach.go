@@ -175,7 +175,6 @@ func (s *Session) take(frame *pb.ServerFrame) error {
 	return s.handler.Frame(frame)
 }
 
-// goodbye returns why the stream ends.
 func (s *Session) goodbye(goodbye *pb.Goodbye) error {
 	reported := goodbye.Status
 	if reported.GetCode() == "" {

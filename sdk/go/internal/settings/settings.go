@@ -66,7 +66,6 @@ func (s *Settings) IsDeployed() bool {
 	return has
 }
 
-// environment returns the value of an environment variable, or "" if it is unset.
 type environment func(name string) string
 
 // Resolve returns the settings, or an E_INVALID_ARGUMENT that names the option or variable to correct.
@@ -210,7 +209,6 @@ func IsEndpoint(text string) bool {
 	return err == nil && IsText(host, 255) && !strings.ContainsAny(host, "/ ") && number >= 1 && number <= math.MaxUint16
 }
 
-// times sets s.TTL and s.JoinTimeout.
 func (s *Settings) times(given Given, env environment) error {
 	ttl, err := env.millis("KEEPER_TTL_MS", given.TTL)
 	if err != nil {

@@ -10,7 +10,6 @@ export interface SentCall {
   readonly body: Plain.Requests[Method]
 }
 
-/** A scripted keeper for the lifecycle, commands and calls. */
 export class ScriptedControl extends ScriptedKeeper {
   override welcome(welcome: Parameters<ScriptedKeeper['welcome']>[0] = {}): Promise<void> {
     return super.welcome({ ttlMs, silenceMs: 600, ...welcome })

@@ -59,7 +59,6 @@ export class Sweeper implements Controller {
     return deleted
   }
 
-  /** Sweeps the history of all configs, page by page. */
   async historyRound({ transact, signal }: Scope): Promise<number> {
     const { member, clock } = this.#options
     const agreedMs = this.#time.read()

@@ -241,7 +241,6 @@ export class Bodies {
     return body
   }
 
-  /** Drops the entries whose bodies were garbage-collected. */
   #dropCollected(): void {
     if (this.#bodies.size < entriesMax) return
     for (const [hash, body] of this.#bodies) if (!body.deref()) this.#bodies.delete(hash)

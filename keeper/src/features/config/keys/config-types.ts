@@ -3,7 +3,6 @@
 import type { ConfigType__Output, TypeNode__Output } from '@keeper/proto'
 import { steps } from '../../../compiler/text/json.js'
 
-/** One node of a type, with the nodes below it. */
 export interface Shape {
   readonly kind: TypeNode__Output['kind']
   /** True if the type decodes itself, and so may read keys that it has no field for. */

@@ -1,5 +1,3 @@
-/** Writes the acks of processes into the rows of the ledger. */
-
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
 import { differs } from '../../../model/clocks.js'
@@ -11,7 +9,6 @@ import type { Outbox, Subscription } from '../push/outbox.js'
 /** An ack for a whole push. */
 type PushAck = Pick<ReportedVersion, 'revision' | 'state' | 'reason' | 'atUnixMs'>
 
-/** Called for a config that a process refuses or fails on. */
 export type OnRefused = (subscription: Subscription) => void
 
 function callIfRefused(subscription: Subscription | undefined, onRefused: OnRefused): void {

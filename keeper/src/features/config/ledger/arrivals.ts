@@ -15,7 +15,6 @@ import type { PushParts } from '../push/parts.js'
 export interface WaitQuery {
   readonly namespace: string
   readonly names: readonly string[]
-  /** The revision of the awaited change. */
   readonly revision: number
   /** Other processes get a row only for a refusal, which may take the change back for all. */
   readonly selector: Readonly<Record<string, string>>

@@ -123,7 +123,6 @@ export class HttpReaders {
     return entries
   }
 
-  /** The configs that have readers. */
   names(namespace: string): string[] {
     const prefix = configKey(namespace, '')
     return [...this.#rows.keys()].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length))
@@ -215,6 +214,5 @@ export class HttpReaders {
 
 const configKey = (namespace: string, name: string): string => `${namespace}/${name}`
 
-/** Identifies a process within a namespace. */
 export const processKey = (labels: Readonly<Record<string, string>>): string =>
   [labels.cluster, labels.role, labels.instance].join('\0')

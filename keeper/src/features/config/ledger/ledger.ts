@@ -167,7 +167,6 @@ export class Ledger {
     return [...new Set([...stored, ...this.#subscribedNames(namespace)])].sort()
   }
 
-  /** The configs that sessions of this member subscribe to. */
   #subscribedNames(namespace: string): string[] {
     return [...this.#options.index.all()].filter((each) => each.namespace === namespace).map((each) => each.name)
   }

@@ -12,7 +12,6 @@ import type { ConfigDelta, PathDelta, PublishView, Sides } from '../types.js'
 
 /** Where the canonical JSON of values is found, by hash. */
 export interface ValueSource {
-  /** Values of the change set. */
   readonly fresh: ReadonlyMap<string, Uint8Array>
   readonly stored: Pick<PublishView, 'blob'>
 }
@@ -89,7 +88,6 @@ function changedPaths(before: Json | undefined, after: Json | undefined): { path
   return { paths, total: changes.length }
 }
 
-/** JSON of a value; of a large one, a JSON string that gives its length. */
 function shortJson(value: Json): string {
   const text = plainJson(value)
   return text.length <= limits.deltaValueChars ? text : JSON.stringify(`… ${text.length} characters`)

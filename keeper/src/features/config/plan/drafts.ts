@@ -1,5 +1,3 @@
-/** Drafts: the new record of a config, with the record that it replaces. */
-
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'

@@ -1,5 +1,3 @@
-/** Finds the change set that an undo means. */
-
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'

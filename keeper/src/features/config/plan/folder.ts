@@ -19,7 +19,6 @@ import { valuesOf } from '../records/digest.js'
 import { essencesOf } from '../records/respelling.js'
 import type { PublishView } from '../types.js'
 
-/** A revision of a config. */
 export interface PastRevision {
   readonly revision: number
   readonly entry: HistoryRecord

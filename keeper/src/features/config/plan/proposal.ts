@@ -27,7 +27,6 @@ import { overlayGuards, readsAllOverlays } from './site-overlays.js'
 type Digests = SourceRecord['published']
 
 export interface Proposal extends Pick<PublishedTree, 'tree' | 'adopted'> {
-  /** Configs to write. */
   readonly drafts: readonly ConfigDraft[]
   /** Configs with changed files that stay unchanged because of a hold. */
   readonly held: readonly HeldName[]

@@ -128,7 +128,6 @@ export function valueBefore(
   throw new KeeperError('E_NOT_FOUND', message)
 }
 
-/** The live configs that name a secret. */
 export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
   view.configs().filter(({ record }) => namesSecret(record, name))
 

@@ -1,5 +1,3 @@
-/** The guards and warnings for a change of a role's slots, or of its being a job. */
-
 import type { Diagnostic } from '../../../compiler/types.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'

@@ -1,5 +1,3 @@
-/** Plans the undo by which the keepers take failing changes back. */
-
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord } from '../../../model/records/config.js'

@@ -1,5 +1,3 @@
-/** Plans the watch of a change set, and decides whether a `bad` verdict takes it back. */
-
 import { limits } from '../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { StoredVerdict, VerdictRecord } from '../../../model/records/verdict.js'

@@ -27,11 +27,9 @@ import { clusterFileGuards } from './guards.js'
 import type { Proposal } from './proposal.js'
 import { isOpenWave, undoableNames, undoDrafts } from './undo.js'
 
-/** What takes one change back. */
 export interface WayBack {
   /** After `outdated` and `restored`, the files then go by steps of their own. */
   readonly why: 'reverted' | 'outdated' | 'restored'
-  /** The id of its change set. */
   readonly id: string
   readonly rollout: Rollout | undefined
   /** They reach all processes at once, and no guard parks them. */

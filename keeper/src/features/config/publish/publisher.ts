@@ -79,7 +79,6 @@ export interface PublisherOptions {
   readonly neverTakesBack?: boolean | undefined
 }
 
-/** Fields that all requests have. */
 type CommonFields = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs' | 'affected' | 'wave'> &
   Pick<UndoRequest, 'takeBackId'>
 

@@ -41,7 +41,6 @@ export interface ChangeSetWriterOptions {
   readonly views: Views
 }
 
-/** One change set to write. */
 export interface WriteRequest extends Pick<GuardedChange, 'rights' | 'permission' | 'waitedFor'> {
   readonly namespace: string
   readonly principal: string

@@ -1,5 +1,3 @@
-/** The warnings that come with the result of a publish or an edit. */
-
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { isControlPaused } from '../../../model/read.js'
 import { WAY_BACK_RULE } from '../../../model/sources.js'

@@ -163,7 +163,6 @@ export class ConfigPush implements SessionFeature {
       .flatMap((name) => this.ledger({ name }).filter(({ reader, current }) => reader && !current))
   }
 
-  /** The sessions of this member that read a config. */
   sessionsOf(namespace: string, name: string): Session[] {
     const groups = [...(this.#parts.index.find(namespace, name)?.groups.values() ?? [])]
     return groups.flatMap(({ members }) => members.filter((row) => row.listed).map((row) => row.outbox.session))

@@ -299,7 +299,6 @@ class BlockTable {
   }
 }
 
-/** Length of the common prefix, `most` at most. */
 function commonPrefix(left: Buffer, right: Buffer, most: number): number {
   let count = 0
   while (count < most) {

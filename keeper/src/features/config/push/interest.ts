@@ -87,7 +87,6 @@ export class Interest<S extends Subscriber> {
     return this.#modRevision
   }
 
-  /** The id of the rollout of the newest revision. */
   get rollout(): string | undefined {
     return this.#staged?.rollout.record.id
   }
@@ -127,7 +126,6 @@ export class Interest<S extends Subscriber> {
     this.count--
   }
 
-  /** The secrets that any variant names. */
   get secrets(): ReadonlySet<string> {
     return new Set(
       this.#records()
@@ -261,7 +259,6 @@ export class Interest<S extends Subscriber> {
   }
 }
 
-/** All interests of this member. */
 export class InterestIndex<S extends Subscriber> {
   readonly #source: InterestSource
   readonly #interests = new Map<string, Interest<S>>()

@@ -15,7 +15,6 @@ import type { Masking } from '../../../session/wire/free-text.js'
 import { SecretUses, type Use } from './secret-uses.js'
 import { formsOf, type SecretValues } from './secret-values.js'
 
-/** A value of a secret, and the period in which it was current. */
 interface SecretValue extends RetiredValue {
   readonly secret: string
 }

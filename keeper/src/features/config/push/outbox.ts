@@ -22,7 +22,6 @@ import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
 import { dueTarget, lacks, type PushTarget, withAllStartOnly, withoutUnits, withReceipt } from './target.js'
 
-/** Which values and delta encodings a process supports. */
 export interface PushSupport {
   /** It can apply a delta to the value that it runs. */
   readonly takesDeltas: boolean
@@ -30,7 +29,6 @@ export interface PushSupport {
   readonly takesBrief: boolean
   /** It would round an integer beyond 2^53, so it gets no value that has one. */
   readonly roundsIntegers?: boolean
-  /** It accepts `selectors`. */
   readonly takesSelectors?: boolean
   /** It writes values to files, and so takes their spelling. */
   readonly takesSpellings?: boolean
@@ -49,7 +47,6 @@ const unreadReasons = {
 export const wouldRoundReason =
   'it has an integer beyond 2^53, which this process would round: upgrade its @keeper/sdk, agent or keeper exec'
 
-/** The outbox in a session's row. */
 export const outboxOf = ({ configs }: Session): Outbox | undefined => configs as Outbox | undefined
 
 const noRows: readonly Subscription[] = []
@@ -406,7 +403,6 @@ export class Subscription implements Subscriber {
     return this.hash === hash ? Math.max(revision, this.revision) : revision
   }
 
-  /** The subscription as a ledger row. */
   entry(): LedgerEntry {
     const { identity, connected, member } = this.outbox.session
     const { target } = this.group

@@ -1,5 +1,3 @@
-/** Creates and wires the components of the config push. */
-
 import type { Clock } from '../../../base/clock.js'
 import { limits as defaultLimits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'

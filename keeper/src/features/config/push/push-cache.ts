@@ -29,7 +29,6 @@ export interface PushCacheOptions {
   readonly storeEpoch: number
   /** A longer push is sent as chunks of this size. */
   readonly chunkBytes: number
-  /** The size limit of the cache. */
   readonly bytesMax: number
   readonly deltas: Omit<DeltaJobsOptions, 'pieces' | 'blob' | 'onReady'>
   /** See `DeltaJobsOptions.pieces`. */
@@ -132,7 +131,6 @@ export class PushCache {
     return known
   }
 
-  /** Clears the cache if it exceeds `bytesMax`. */
   trim(): void {
     // The empty set keeps all delta jobs running.
     if (this.#bytes > this.#options.bytesMax) this.clear(new Set())

@@ -68,7 +68,6 @@ export class SecretUses {
     else this.#stale?.add(config)
   }
 
-  /** The uses of a process with these labels. */
   of(labels: Labels): Use[] {
     if (!this.#stale) this.#periods.clear()
     for (const name of this.#stale ?? readPaths(this.#store, this.#namespace, 'config')) this.#read(name)

@@ -6,7 +6,6 @@
 
 import type { CancelTimer, Clock, MonotonicMs } from '../../../base/clock.js'
 
-/** The window of one change set. */
 export interface DeliveryWindow {
   readonly startedAt: MonotonicMs
   readonly ms: number

@@ -32,7 +32,6 @@ export class ValueChanges {
   readonly #kept = new Set<Outbox>()
   #cancelPause: CancelTimer = () => {}
 
-  /** `outboxes` returns the outbox (push state) of every session. */
   constructor(parts: PushParts, outboxes: () => Iterable<Outbox>) {
     this.#parts = parts
     this.#outboxes = outboxes

@@ -3,7 +3,6 @@ import { getOrInsert } from '../../../base/maps.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 
-/** The content of a config, from the compiler or the store. */
 type Content = Pick<CompiledConfig, 'name' | 'audience' | 'overlays' | 'variants' | 'files'> & { schemaHash?: string }
 
 const sorted = <V>(labels: Readonly<Record<string, V>>): [string, V][] =>

@@ -21,7 +21,6 @@ export class ProcessLabels {
   #isWatched = false
   /** True while the watch keeps `#known` equal to the store. */
   #isCurrent = false
-  /** The cached result of `read`. */
   #all: readonly Labels[] | undefined
 
   /** Follows the processes of a namespace, so that a publish need not read them. The watch lasts as long as the member. */

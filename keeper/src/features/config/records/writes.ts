@@ -128,7 +128,6 @@ function publishedEntry(names: readonly string[], options: PublishOptions): Time
   return { kind: 'published', text: what, author, reason, source, names, changeSet }
 }
 
-/** The source as shown in the history, with its commit. */
 const sourceText = ({ source, gitCommit }: PublishOptions): string =>
   gitCommit === '' ? source : `${source} @ ${gitCommit}`
 
@@ -180,7 +179,6 @@ export function holdEntries(
 /** Number of the newest revisions from which the size of one more is estimated. */
 const SAMPLED_REVISIONS = 8
 
-/** The part of the view that `revisionsToKeep` reads. */
 export type RetainedView = Pick<PublishView, 'historyRevisions' | 'historyAt' | 'blobBytes' | 'blobPieces'>
 
 /**

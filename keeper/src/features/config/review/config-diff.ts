@@ -19,7 +19,6 @@ import { Repeats } from './value-pairs.js'
 /** What a string or a number costs in a message beside its content, at most. */
 const FIELD_BYTES = 6
 
-/** The size of strings in a message. */
 export const wireBytes = (...texts: readonly string[]): number =>
   texts.reduce((sum, text) => sum + Buffer.byteLength(text) + FIELD_BYTES, 0)
 

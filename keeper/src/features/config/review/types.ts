@@ -63,7 +63,6 @@ export interface ReviewedConfig extends PlannedName {
 }
 
 export interface Review {
-  /** The revision of the store that was read. */
   readonly revision: number
   readonly configs: readonly ReviewedConfig[]
   /** The same configs, as they would be stored. */

@@ -146,7 +146,6 @@ const wireOfConfigs = async (result: PublishResult, rights: Rights): Promise<Wir
   }),
 })
 
-/** Converts deltas, and gives each its diff. */
 export async function wireDeltas(deltas: readonly ConfigDelta[], differ: Differ): Promise<WireConfigDelta[]> {
   const diffs = await differ.ofDeltas(deltas)
   return deltas.map(({ name, kind, fromRevision, paths, reaches }, at) => ({

@@ -10,7 +10,6 @@ export interface ChangeMetricsOptions extends Pick<ConfigContext, 'member' | 'pu
   readonly push: Pick<ConfigPush, 'connectedRows'>
 }
 
-/** The metrics of configs and their processes. */
 export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions): (ScrapedMetric | LabelledReading)[] {
   const { store } = member
   return [
@@ -43,7 +42,6 @@ export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions)
 
 type Row = Pick<LedgerEntry, 'name' | 'revision' | 'wantedRevision' | 'state'>
 
-/** Counts the processes by config, revision and state. */
 export function countRows(rows: readonly Row[]) {
   const counts = new Map<string, { labels: { config: string; revision: string; state: string }; value: number }>()
   for (const { name: config, state, ...row } of rows) {

@@ -51,7 +51,6 @@ export function viewerOf(
   return labelsOf(only.identity)
 }
 
-/** The hash and revision of a process' value. */
 export interface Effective {
   readonly revision: number
   /** Empty for a removed config, and for a process without a variant. */

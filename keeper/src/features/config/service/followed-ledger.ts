@@ -1,5 +1,3 @@
-/** What the ledger says of each process about a followed change. */
-
 import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, inAudience, type Labels, matches, variantFor } from '../../../model/audience.js'
 import { pathOf } from '../../../model/process.js'
@@ -21,7 +19,6 @@ export interface Row {
   readonly status: LedgerStatus
 }
 
-/** The ledger rows of the followed configs, summarized by process. */
 export interface LedgerSummary {
   /** By process path: its worst status (state, from `rejected` to `applied`) over the followed configs. */
   readonly worst: ReadonlyMap<string, LedgerStatus>

@@ -14,7 +14,6 @@ export class NextLook {
     this.#wake = wake
   }
 
-  /** A look begins now. */
   begin(): void {
     this.cancel()
     this.isDue = false

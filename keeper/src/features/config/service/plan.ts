@@ -126,7 +126,6 @@ function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string |
 const nameFor = (rights: Rights, { cluster, role, instance = '' }: ReviewedProcess['labels']): string =>
   maySee(rights, `${cluster}/${role}/${instance}`) ? instance : '(hidden)'
 
-/** The live processes of a namespace, gathered from all members. */
 export async function liveProcesses(
   { hub }: ConfigContext,
   namespace: string,

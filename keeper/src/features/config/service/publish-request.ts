@@ -12,7 +12,6 @@ import { checkoutOf } from './wire-checkout.js'
 
 const DEFAULT_SOURCE = 'cli'
 
-/** The client's identity, rights and request id. */
 export type ChangeRequester = Pick<Caller, 'principal' | 'request' | 'rights'>
 
 /** Copies these fields from a caller, without the call's abort signal. */

@@ -8,7 +8,6 @@ import { digestOf } from '../records/digest.js'
 import type { ConfigStatus } from '../types.js'
 import type { DirectoryState } from '../watched-directory/types.js'
 
-/** The config part of `keeper status`. */
 export function configStatus(
   context: Pick<ConfigContext, 'member' | 'sources'>,
   labels: Readonly<Record<string, string>>,

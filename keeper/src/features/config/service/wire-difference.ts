@@ -25,7 +25,6 @@ export interface DifferOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** The diffs of a reviewed config: one for each outcome, and one for everything else. */
 export interface ReviewedDiffs {
   readonly beside: Difference
   readonly outcomes: readonly Difference[]

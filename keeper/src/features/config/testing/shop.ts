@@ -22,7 +22,6 @@ export interface Shop {
   publish(files: ShopFiles, request?: Partial<PublishRequest>): Promise<PublishResult>
   /** Writes the record of a live process. */
   enter(cluster: string, role: string, instance: string, labels?: Record<string, string>): void
-  /** Writes a history record for the config at that revision. */
   remember(name: string, revision: number, record: HistoryRecord): void
   /** The base value of a config; undefined when it is removed or not there. */
   value(name: string): unknown

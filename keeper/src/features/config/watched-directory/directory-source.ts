@@ -14,7 +14,6 @@ import type { LeaseCondition, PublisherLease } from './publisher-lease.js'
 import { SourceReport } from './source-report.js'
 import type { DirectoryState, SourceOutcome } from './types.js'
 
-/** The signature of `watchTree`. */
 export type WatchTree = (directory: string, options: WatchOptions) => Pick<TreeWatch, 'close' | 'flush'>
 
 export interface DirectorySourceOptions {
@@ -112,7 +111,6 @@ export class DirectorySource {
     return { source, directory, namespace: DEFAULT_NAMESPACE, ...this.#report.state() }
   }
 
-  /** Does another member hold the publisher lease? */
   isPublishedElsewhere(): boolean {
     return this.#lease?.holder() !== undefined && this.#lease.condition() === undefined
   }

@@ -11,7 +11,6 @@ export interface PublisherLeaseOptions extends Actor {
   readonly controllers: Controllers
   readonly random: Random
   readonly source: string
-  /** Name of this member, for the record. */
   readonly memberName: string
   readonly directory: string
   /** Called when this member or another one takes the lease. */

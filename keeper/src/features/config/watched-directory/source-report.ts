@@ -37,12 +37,10 @@ export class SourceReport {
     }
   }
 
-  /** The directory exists again. */
   onDirectoryBack(): void {
     this.#error = undefined
   }
 
-  /** A publish failed and will be retried. */
   onRetry(error: KeeperError): void {
     this.#error = error
     this.#logOnce('warn', { source: this.#options.source, code: error.code }, `publishing waits: ${error.message}`)

@@ -1,5 +1,3 @@
-/** What a watched directory reports. */
-
 import type { KeeperError } from '../../../base/errors.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import type { HeldName, PublishResult } from '../types.js'

@@ -1,5 +1,3 @@
-/** Messages between members about running commands. */
-
 import { limits } from '../../../base/limits.js'
 import { batchesBySize } from '../../../base/lists.js'
 import type { AnswerEntry, CommandRecord } from '../../../model/records/control.js'

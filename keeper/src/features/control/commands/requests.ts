@@ -104,7 +104,6 @@ export const readAnswers = (store: StoreReader, id: string): (AnswerEntry & { at
     record.answers.map((answer) => ({ ...answer, attempt: record.attempt })),
   )
 
-/** An update on a running command. */
 export interface CommandUpdate {
   readonly record: CommandRecord
   /** The answers since the last update. */

@@ -28,7 +28,6 @@ interface InFlight {
   until: MonotonicMs
 }
 
-/** The state of a running command. */
 interface Run {
   record: CommandRecord
   /** True if an earlier leader started the command, and so may have sent it to any target. */
@@ -72,7 +71,6 @@ export class CommandRunner implements Reconciler {
     return this.#runs.size > 0 ? Math.max(0, this.#nextCheckMs - clock.monotonic()) : undefined
   }
 
-  /** The progress of the processes that are running the command. */
   progressOf(id: string): ProcessProgress[] {
     return [...(this.#runs.get(id)?.progress.values() ?? [])]
   }

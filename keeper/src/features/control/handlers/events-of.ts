@@ -115,7 +115,6 @@ const ofEntry: Readonly<Record<string, (names: readonly string[], code?: string)
   host: ([host = ''], code) => (code === 'lost' ? { kind: 'host.lost', host } : undefined),
 }
 
-/** Events that follow from entries of the timeline. */
 function timelineEvents({ kv }: Event, _path: string, store: StoreReader): SubjectEvent[] {
   const revision = kv.modRevision
   return decodeRecord('event', kv.value).entries.flatMap(({ kind, names = [], code }, at): SubjectEvent[] => {

@@ -25,7 +25,6 @@ export function faultOfSchedule(schedule: CronSchedule, nowWallMs: number): stri
 export const nextFiring = (schedule: CronSchedule, afterWallMs: number): number =>
   open(schedule).nextRun(new Date(afterWallMs))?.getTime() ?? Number.POSITIVE_INFINITY
 
-/** The newest firing up to a time. */
 export const newestFiring = (schedule: CronSchedule, nowWallMs: number): number | undefined =>
   // `previousRuns` counts in whole seconds, and leaves out the time that it is given.
   open(schedule)

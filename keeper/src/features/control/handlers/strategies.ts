@@ -69,7 +69,6 @@ export class Strategies {
     throw new KeeperError('E_UNAVAILABLE', `the processes that serve the strategy ${strategy} do not answer now`)
   }
 
-  /** Handles a process's `strategy.answer` call. */
   answered(session: string, { id, names, reason }: Plain.StrategyAnswer): void {
     const asked = this.#pending.get(id)
     if (asked?.session !== session) return

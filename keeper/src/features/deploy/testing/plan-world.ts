@@ -1,5 +1,3 @@
-/** A fleet for tests of the plan. */
-
 import { deployedPaths } from '../../../model/role.js'
 import { plan } from '../plan.js'
 

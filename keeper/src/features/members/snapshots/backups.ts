@@ -1,5 +1,3 @@
-/** Records that a client has a whole snapshot. */
-
 import { delay } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'

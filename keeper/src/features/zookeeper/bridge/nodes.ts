@@ -31,7 +31,6 @@ export function blockerAt(tree: TreeReader, path: string): string | undefined {
 export const isClosedAt = (tree: TreeReader, path: string): boolean =>
   tree.isClosed(path) || ancestorsOf(path).some((above) => tree.isClosed(above) && !tree.node(above))
 
-/** Whether the node already has this data and ACL. */
 export function isWritten(tree: TreeReader, { path, data, acl }: BridgePut): boolean {
   const node = tree.node(path)
   if (node?.origin !== 'bridge' || node.dataLength !== data.length || !isDeepStrictEqual(node.acl, acl)) return false

@@ -102,7 +102,6 @@ export class BridgeRegistry implements Controller, Registry {
     return this.#listeners.add(listener)
   }
 
-  /** The faults of the children that `from` lines omit. */
   faults(): BridgeFault[] {
     return this.lines
       .filter(isFromLine)

@@ -15,7 +15,6 @@ import { aclFor, blockerAt, isClosedAt, isWritten } from './nodes.js'
 export class RoleNodes {
   readonly line: RoleLine
   readonly #roster: Roster
-  /** The instances to read again. */
   readonly #staleInstances = new Set<string>()
   /** The addresses whose child may be out of date. */
   readonly #staleAddresses = new Set<string>()

@@ -28,7 +28,6 @@ export function payloadTraffic(payload: unknown): TrafficShare {
   return { isDisabled: status.trim() !== '' && status.toUpperCase() !== 'UP' }
 }
 
-/** Reads the query of a Dubbo provider's URL. */
 export function urlTraffic(url: string): TrafficShare {
   const [, query = ''] = url.split(/\?(.*)/s)
   return dubboTraffic(Object.fromEntries(new URLSearchParams(query)))

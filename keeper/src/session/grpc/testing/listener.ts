@@ -10,7 +10,6 @@ import { GrpcListener, type GrpcListenerOptions } from '../grpc-listener.js'
 export interface AttachedStream {
   readonly connection: Connection
   readonly messages: Buffer[]
-  /** How many times `onClosed` was called. */
   closed: number
 }
 
