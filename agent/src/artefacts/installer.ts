@@ -34,8 +34,7 @@ const pools = new Map<string, Pool>()
 export async function runInstaller(job: InstallJob, onProgress: (text: string) => void): Promise<Installed> {
   const { from } = job.artefact
   const server = isUrl(from) && URL.canParse(from) ? new URL(from).host : ''
-  const pool = pools.get(server) ?? new Pool()
-  pools.set(server, pool)
+  const pool = pools.getOrInsertComputed(server, () => new Pool())
   for (let tries = 1; ; tries++) {
     await mkdir(job.work, { recursive: true, mode: 0o700 })
     try {

@@ -28,9 +28,7 @@ export class Timings {
   readonly requests = new Map<string, Durations>()
 
   request(method: string): Durations {
-    const durations = this.requests.get(method) ?? new Durations()
-    this.requests.set(method, durations)
-    return durations
+    return this.requests.getOrInsertComputed(method, () => new Durations())
   }
 }
 

@@ -38,8 +38,7 @@ export class Functions {
     const files = groupBy(scriptFunctionsOf(profile), ({ frame }) => frame[1])
     this.#pairFiles([...files.keys()])
     for (const [path, given] of files) {
-      const known: KnownFile = this.#files.get(path) ?? new Map()
-      this.#files.set(path, known)
+      const known: KnownFile = this.#files.getOrInsertComputed(path, () => new Map())
       const paired = pairFunctions(known, given)
       for (const one of given) {
         const number = paired.get(one) ?? this.frames.length
@@ -54,8 +53,7 @@ export class Functions {
   #addGo([full, file, line]: StackFrame): number {
     // The type arguments of a generic function spell out whole structs, and change with their fields.
     const name = full.replace(/\[.*\]/s, '[...]')
-    const number = this.#ofGo.get(name) ?? this.frames.length
-    this.#ofGo.set(name, number)
+    const number = this.#ofGo.getOrInsert(name, this.frames.length)
     this.frames[number] ??= [name, file, line]
     return number
   }
@@ -104,8 +102,7 @@ function scriptFunctionsOf({ frames, stacks }: Pick<Sampled, 'frames' | 'stacks'
   const found = new Map<string, { frame: StackFrame; neighbours: Set<string>; indexes: number[] }>()
   const functionAt = frames.map((frame, at) => {
     if (isGo(frame)) return undefined
-    const one = found.get(keyOf(frame)) ?? { frame, neighbours: new Set<string>(), indexes: [] }
-    found.set(keyOf(frame), one)
+    const one = found.getOrInsertComputed(keyOf(frame), () => ({ frame, neighbours: new Set<string>(), indexes: [] }))
     one.indexes.push(at)
     return one
   })

@@ -46,9 +46,7 @@ export class SiteReadings {
   }
 
   #refresh(site: Site): Promise<void> {
-    const running = this.#running.get(site) ?? this.#read(site).finally(() => this.#running.delete(site))
-    this.#running.set(site, running)
-    return running
+    return this.#running.getOrInsertComputed(site, () => this.#read(site).finally(() => this.#running.delete(site)))
   }
 
   async #read(site: Site): Promise<void> {

@@ -24,8 +24,7 @@ export function listingPart({ files }: SourceTree, isWanted: (name: string) => b
   const skimmed = new Map<string, Skimmed>()
   const refsOf = (name: string): readonly string[] => {
     const texts = (filesByName.get(name) ?? []).map(({ bytes }) => sourceText(bytes))
-    const one = skimmed.get(name) ?? skim(name, texts.join('\n'))
-    skimmed.set(name, one)
+    const one = skimmed.getOrInsertComputed(name, () => skim(name, texts.join('\n')))
     return one.refs
   }
   reach([...filesByName.keys()].filter(isWanted), refsOf)

@@ -82,9 +82,7 @@ function matchShared(
 ): void {
   const ids = new Map<string, number>()
   const allOld = before.slice(block.before, block.beforeEnd).map((line) => {
-    const id = ids.get(line) ?? ids.size
-    if (id === ids.size) ids.set(line, id)
-    return id
+    return ids.getOrInsert(line, ids.size)
   })
   const fresh: number[] = []
   const freshAt: number[] = []

@@ -127,8 +127,7 @@ export function secretsOf(values: readonly Json[]): SecretUse[] {
   for (const value of values)
     eachTemplate(value, (text, pointer) => {
       for (const { name } of placeholdersIn(text).filter((one) => one.kind === 'secret')) {
-        const pointers = found.get(name) ?? new Set()
-        found.set(name, pointers.add(pointer))
+        found.getOrInsertComputed(name, () => new Set()).add(pointer)
       }
     })
   return [...found]

@@ -138,8 +138,10 @@ function outlineOf(values: readonly Json[], sections: readonly OutlineSection[])
     for (const name of path) {
       value = below(value, name)
       const place: NodePlace = { name, from: offset, start: offset, end: offset }
-      const next = members.get(name) ?? { ...containerNode(isArray(value) ? 'list' : 'map', []), place }
-      members.set(name, next)
+      const next = members.getOrInsertComputed(name, () => ({
+        ...containerNode(isArray(value) ? 'list' : 'map', []),
+        place,
+      }))
       members = next.members as Map<string, Node>
     }
     return members

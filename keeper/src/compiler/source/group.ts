@@ -49,8 +49,7 @@ export function groupFiles(
     if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.issue]))
     else if (naming.kind === 'ignored') findings.push(ignoredNote(shownPath(file.path), naming.why))
     else {
-      const group = groups.get(naming.name) ?? emptyGroup(naming.name)
-      groups.set(naming.name, group)
+      const group = groups.getOrInsertComputed(naming.name, () => emptyGroup(naming.name))
       if (naming.kind === 'schema') group.schemas.push({ file, format: 'json' })
       else add(group, file, naming, naming.format === 'properties' && isFlat(naming.name))
     }

@@ -1,7 +1,6 @@
 /** The setting `formats`, which names the format of files whose extension does not. */
 
 import { limits } from '../../base/limits.js'
-import { getOrInsert } from '../../base/maps.js'
 import { type Format, namedFormats, parseConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
 import { at, child, isObject, type Json, shown } from '../text/json.js'
@@ -47,7 +46,7 @@ const known = new WeakMap<Uint8Array, NamedFormats>()
  */
 export function formatsIn(settings: Uint8Array | undefined): NamedFormats {
   if (!settings || settings.length > limits.formatSettingsBytesMax) return noFormats
-  return getOrInsert(known, settings, () => read(sourceText(settings)))
+  return known.getOrInsertComputed(settings, () => read(sourceText(settings)))
 }
 
 function read(text: string): NamedFormats {

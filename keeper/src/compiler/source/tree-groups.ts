@@ -105,8 +105,7 @@ export class TreeGroups {
     return added
       .flatMap(({ name }) => prefixesOf(name))
       .every((prefix) => {
-        const written = this.#spellings.get(foldedName(prefix)) ?? prefix
-        this.#spellings.set(foldedName(prefix), written)
+        const written = this.#spellings.getOrInsert(foldedName(prefix), prefix)
         return written === prefix
       })
   }

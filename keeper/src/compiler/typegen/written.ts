@@ -1,7 +1,6 @@
 /** Finds the numbers that the files write as floats. JSON has lost that: `1.0` is published as 1. */
 
 import { limits } from '../../base/limits.js'
-import { getOrInsert } from '../../base/maps.js'
 import type { ConfigFile } from '../../model/records/config.js'
 import type { OnLiteral } from '../formats/json.js'
 import { isTextFormat, parseUserConfig, storedFormatOf } from '../formats/parse.js'
@@ -29,7 +28,9 @@ export class WrittenValues {
   }
 
   of(name: string): readonly Json[] {
-    return getOrInsert(this.#known, name, () => (this.#files.get(name) ?? []).flatMap((file) => this.#read(name, file)))
+    return this.#known.getOrInsertComputed(name, () =>
+      (this.#files.get(name) ?? []).flatMap((file) => this.#read(name, file)),
+    )
   }
 
   /** Replaces each value that is one reference by what that refers to. */

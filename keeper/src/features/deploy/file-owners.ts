@@ -3,7 +3,6 @@
 import { posix } from 'node:path'
 import type { Program } from '@keeper/agent'
 import { ownFileAdvice, sharedPathsOf, shareOf } from '@keeper/agent/programs'
-import { getOrInsert } from '../../base/maps.js'
 import { roleOf } from '../../model/process.js'
 import type { Fleet } from './fleet.js'
 
@@ -40,6 +39,6 @@ export class FileOwners {
     const ability = abilities?.get(host)
     const [folder = '/'] = ability ? shareOf(ability, roleOf(path)).folders : []
     const key = `${host} ${posix.resolve(folder, file)}`
-    return getOrInsert(this.#owners, key, () => new Set())
+    return this.#owners.getOrInsertComputed(key, () => new Set())
   }
 }

@@ -122,7 +122,6 @@ export class HealthCounts implements Controller {
 const noPaths = (): Paths => ({ healthy: new Set(), others: new Set() })
 
 function add(roles: Map<string, Paths>, path: string): void {
-  const paths = roles.get(roleOf(path)) ?? noPaths()
-  roles.set(roleOf(path), paths)
+  const paths = roles.getOrInsertComputed(roleOf(path), () => noPaths())
   paths.others.add(path)
 }

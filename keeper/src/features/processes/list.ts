@@ -8,7 +8,6 @@ import type {
   ProcessList,
   ProcessView,
 } from '@keeper/proto'
-import { getOrInsert } from '../../base/maps.js'
 import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
@@ -145,7 +144,7 @@ function sessionViews(context: ListContext, rows: readonly LiveRow[], target: st
         identity: { ...identity, pid },
         sessionId,
         connected,
-        member: getOrInsert(names, member, () => context.hub.nameOf(member)),
+        member: names.getOrInsertComputed(member, () => context.hub.nameOf(member)),
         startedUnixMs,
         ...seen,
       },

@@ -70,8 +70,7 @@ export class RevisionSums {
   }
 
   #sumsOf(name: string): Sums {
-    const sums = this.#all.get(name) ?? new Map()
-    this.#all.set(name, sums)
+    const sums = this.#all.getOrInsertComputed(name, () => new Map())
     if (this.#all.size > limits.revisionNamesMax) this.#all.delete(this.#all.keys().next().value ?? '')
     return sums
   }
@@ -86,9 +85,14 @@ export function mergeRevisions(lists: readonly SumList[]): SumList {
 const listOf = (sums: Sums): SumList => [...sums].map(([key, sum]) => [key, { ...sum, processes: [...sum.processes] }])
 
 function sumOf(sums: Sums, key: string): Sum<Set<string>> {
-  const sum = sums.get(key) ?? { samples: 0, cpu: 0, rssBytes: 0, lagUs: 0, processes: new Set(), metrics: {} }
-  sums.set(key, sum)
-  return sum
+  return sums.getOrInsertComputed(key, () => ({
+    samples: 0,
+    cpu: 0,
+    rssBytes: 0,
+    lagUs: 0,
+    processes: new Set(),
+    metrics: {},
+  }))
 }
 
 function addList(sums: Sums, list: SumList): void {

@@ -92,9 +92,7 @@ export class Waiters {
 
   #add(index: number, placed: Placed): void {
     this.#count += placed.waiter.count
-    const list = this.#placed.get(index)
-    if (list) list.push(placed)
-    else this.#placed.set(index, [placed])
+    this.#placed.getOrInsertComputed(index, () => []).push(placed)
   }
 
   #take(index: number): readonly Placed[] {

@@ -70,8 +70,7 @@ export class SessionCalls {
 
   async #answer(session: Session, call: Call__Output): Promise<void> {
     const { id } = call
-    const open = this.#open.get(session) ?? { calls: new Map(), events: new EventTarget() }
-    this.#open.set(session, open)
+    const open = this.#open.getOrInsertComputed(session, () => ({ calls: new Map(), events: new EventTarget() }))
     const controller = new AbortController()
     const sendResult = (result: Result) => session.stream?.control({ results: { results: [{ id, ...result }] } })
     let stopPermissionChecks = (): void => {}

@@ -1,7 +1,6 @@
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { getOrInsert } from '../../../base/maps.js'
 import { diffValues } from '../../../compiler/diff/diff.js'
 import { type TypeChange, typeChanges } from '../../../compiler/diff/type-changes.js'
 import type { Json } from '../../../compiler/text/json.js'
@@ -64,7 +63,7 @@ export interface ValueComparer {
 export function comparisonOf({ fresh, stored }: ValueSource): ValueComparer {
   const parsed = new Map<string, Json | undefined>()
   const read = (hash: string): Json | undefined =>
-    getOrInsert(parsed, hash, () => {
+    parsed.getOrInsertComputed(hash, () => {
       const bytes = fresh.get(hash) ?? stored.blob(hash)
       return bytes && (parseExact(decodeText(bytes)) as Json)
     })

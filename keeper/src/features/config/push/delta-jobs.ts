@@ -108,8 +108,7 @@ export class DeltaJobs {
 
   #finish(job: Job, made: PushTarget): true {
     this.#jobs = this.#jobs.filter((other) => other !== job)
-    const bases = this.#results.get(job.target) ?? new Map<string, PushTarget>()
-    this.#results.set(job.target, bases.set(job.baseHash, made))
+    this.#results.getOrInsertComputed(job.target, () => new Map()).set(job.baseHash, made)
     return true
   }
 

@@ -126,9 +126,7 @@ export class PushCache {
   }
 
   #briefFormOf(target: PushTarget, delta: Delta): PushTarget {
-    const known = this.#briefs.get(target) ?? { ...target, delta: { ...delta, brief: true } }
-    this.#briefs.set(target, known)
-    return known
+    return this.#briefs.getOrInsertComputed(target, () => ({ ...target, delta: { ...delta, brief: true } }))
   }
 
   trim(): void {

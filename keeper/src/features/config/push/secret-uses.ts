@@ -2,7 +2,6 @@
 
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, type Labels } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -90,7 +89,7 @@ export class SecretUses {
     const hash = hashFor(record, labels)
     if (hash === '') return []
     if (record.overlays.length === 0) return namesOf(record)
-    return getOrInsert(named, hash, () => {
+    return named.getOrInsertComputed(hash, () => {
       const json = decodeText(this.#store.blob(hash) ?? new Uint8Array())
       return namesOf(record).filter((one) => hasPlaceholderOf(json, one))
     })

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto'
-import { getOrInsert } from '../../../base/maps.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 
@@ -15,7 +14,7 @@ const known = new WeakMap<Content, string>()
  * each object, because unchanged configs stay the same objects.
  */
 export function digestOf(config: Content): string {
-  return getOrInsert(known, config, () => computeDigest(config))
+  return known.getOrInsertComputed(config, () => computeDigest(config))
 }
 
 function computeDigest(config: Content): string {
