@@ -38,7 +38,8 @@ export class Functions {
     const files = groupBy(scriptFunctionsOf(profile), ({ frame }) => frame[1])
     this.#pairFiles([...files.keys()])
     for (const [path, given] of files) {
-      const known: KnownFile = this.#files.getOrInsertComputed(path, () => new Map())
+      const known: KnownFile = this.#files.get(path) ?? new Map()
+      this.#files.set(path, known)
       const paired = pairFunctions(known, given)
       for (const one of given) {
         const number = paired.get(one) ?? this.frames.length
@@ -53,7 +54,8 @@ export class Functions {
   #addGo([full, file, line]: StackFrame): number {
     // The type arguments of a generic function spell out whole structs, and change with their fields.
     const name = full.replace(/\[.*\]/s, '[...]')
-    const number = this.#ofGo.getOrInsert(name, this.frames.length)
+    const number = this.#ofGo.get(name) ?? this.frames.length
+    this.#ofGo.set(name, number)
     this.frames[number] ??= [name, file, line]
     return number
   }
@@ -102,7 +104,8 @@ function scriptFunctionsOf({ frames, stacks }: Pick<Sampled, 'frames' | 'stacks'
   const found = new Map<string, { frame: StackFrame; neighbours: Set<string>; indexes: number[] }>()
   const functionAt = frames.map((frame, at) => {
     if (isGo(frame)) return undefined
-    const one = found.getOrInsertComputed(keyOf(frame), () => ({ frame, neighbours: new Set<string>(), indexes: [] }))
+    const one = found.get(keyOf(frame)) ?? { frame, neighbours: new Set<string>(), indexes: [] }
+    found.set(keyOf(frame), one)
     one.indexes.push(at)
     return one
   })
