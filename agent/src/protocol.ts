@@ -51,8 +51,6 @@ export const features = [
   'env-secrets',
 ] as const
 
-export type Feature = (typeof features)[number]
-
 /** The values that a rendered config can reference as `${ref:process#/…}`. */
 export interface ProcessValues {
   readonly instance: string

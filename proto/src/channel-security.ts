@@ -1,5 +1,3 @@
-/** The TLS credentials and options of a grpc-js channel. */
-
 import { type ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js'
 import { parseEndpoint } from './dial.js'
 import { expecting, secureContext, type TlsFiles } from './tls.js'

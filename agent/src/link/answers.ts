@@ -7,7 +7,6 @@ import type { LogPage, LogQuestion, Question } from '../protocol.js'
 import type { Supervisors } from '../supervise/supervisors.js'
 import { type LocalExits, type LocalOrder, type LocalProcess, type LocalRequest, pathNamed } from './local.js'
 
-/** Answers the requests of the keepers and of the command line on this host. */
 export class Answers {
   readonly #host: Host
   readonly #supervisors: Supervisors

@@ -12,7 +12,6 @@ export interface ProcessOptions extends FilesOwner {
   readonly launch: Launch
   /** Saves `saved`, and adds `more` to the report. */
   save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
-  /** Writes a line into the program's log. */
   tell(text: string): void
 }
 

@@ -29,7 +29,6 @@ export interface ProxyOptions extends ProcessOptions {
   readonly files: ConfigFiles | undefined
   /** As `Instance.releaseFiles`. */
   releaseFiles(order: Order): void
-  /** Called when the session's `state` has changed. */
   changed(): void
 }
 

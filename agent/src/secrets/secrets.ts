@@ -1,5 +1,3 @@
-/** The secrets of the instances on this host, which the agent masks in its own files. */
-
 import { Mask, withFormer } from '@keeper/sdk/mask'
 import { openText, sealText } from '@keeper/sdk/seal'
 import type { Saved } from '../state/saved-state.js'

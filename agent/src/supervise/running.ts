@@ -11,9 +11,7 @@ export interface RunningOptions {
   /** Absent if the process was adopted from a previous agent. */
   readonly child?: Child | undefined
   stopMs(): number
-  /** Called when `started` or `delay` has changed. */
   changed(): void
-  /** Called when `usage` is new. */
   measured(): void
   /** Explains a SIGKILL that the agent has not sent itself, if it can. */
   explainKill?(): Kill | undefined

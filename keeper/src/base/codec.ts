@@ -139,7 +139,7 @@ export class ByteReader {
   #at = 0
 
   constructor(bytes: Uint8Array) {
-    this.#bytes = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    this.#bytes = asBuffer(bytes)
   }
 
   get remaining(): number {
@@ -226,5 +226,8 @@ export class ByteReader {
 }
 
 export const encodeText = (text: string): Uint8Array => textEncoder.encode(text)
-export const decodeText = (bytes: Uint8Array): string =>
-  (Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)).toString()
+export const decodeText = (bytes: Uint8Array): string => asBuffer(bytes).toString()
+
+/** Shares the memory of `bytes`. */
+export const asBuffer = (bytes: Uint8Array): Buffer =>
+  Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)

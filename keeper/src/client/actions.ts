@@ -1,5 +1,3 @@
-/** Waits for the keepers' verdict on a restart or a drain. */
-
 import type { ActionView__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { untilFinished } from './placements.js'

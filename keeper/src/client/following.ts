@@ -5,9 +5,7 @@ import { KeeperError } from '../base/errors.js'
 import { isMajority } from '../model/verdict/goal.js'
 import { followStream } from './repeating.js'
 import { isHalted } from './rollouts.js'
-import type { ClientContext } from './types.js'
-
-type Rollouts = readonly RolloutView__Output[]
+import type { ClientContext, Rollouts } from './types.js'
 
 /** The goal of a wait: a `share` (0 to 1) or, if above 0, a `count` of the processes that match `selector`. */
 export interface WaitGoal {

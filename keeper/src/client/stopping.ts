@@ -1,5 +1,3 @@
-/** Waits for the processes that `keeper stop` stops. */
-
 import type { SetStoppedResponse__Output, StoppingProcess__Output } from '@keeper/proto'
 import { untilFinished } from './placements.js'
 import type { ClientContext } from './types.js'

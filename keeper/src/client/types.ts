@@ -27,7 +27,7 @@ type CallEvent =
   /** `name` is taken for the config of `source`, although other sources have one too. */
   | { readonly kind: 'other-sources'; readonly name: string; readonly source: string; readonly others: string[] }
 
-type Rollouts = readonly RolloutView__Output[]
+export type Rollouts = readonly RolloutView__Output[]
 
 type WaitEvent =
   | { readonly kind: 'rolling-out'; readonly rollouts: Rollouts; readonly before: Rollouts }

@@ -13,8 +13,10 @@ export interface SourceTree {
   readonly rendered?: readonly RenderTarget[] | undefined
 }
 
+/** A rendered file, and the config that it holds. */
 export interface RenderTarget {
   readonly name: string
+  /** The JSON pointer of the part to render; '' for the whole value. */
   readonly pointer: string
   readonly file: string
 }

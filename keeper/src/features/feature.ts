@@ -35,7 +35,6 @@ export interface Platform {
 
 /** One feature of a keeper. `assemble.ts` lists them all. */
 export interface Feature {
-  /** Served on the gRPC port. */
   readonly services?: readonly Service[]
   /** Handles the feature's frames on session streams, and is notified when sessions open and end. */
   readonly sessions?: SessionFeature

@@ -97,7 +97,6 @@ interface Exchange {
   readonly request: IncomingMessage
   readonly response: ServerResponse
   readonly path: string
-  /** True if the port requests client certificates. */
   readonly mutual: boolean
   readonly limiter: ConnectionLimiter
 }

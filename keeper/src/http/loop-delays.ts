@@ -60,7 +60,7 @@ export class LoopDelays {
       // A stall may end between two distant samples. But a loop at rest has no other work, so its work is the stall.
       this.#record(Math.max(0, lateMs, isAtRest ? workedMs - loopSampleMs : 0))
       for (let ms = 2 * loopSampleMs; ms <= sleepMs; ms += loopSampleMs) this.#record(0)
-      // A freeze of the whole process, as by a CPU quota, is no work. Only the late sample shows it.
+      // A freeze of the whole process, as by a CPU quota, does not count as busy time. Only the late sample shows it.
       if (workedMs > sleepMs * limits.loopInUseShare || lateMs > loopSampleMs) this.#inUseUntil = now + loopInUseMs
       this.#sleep()
     })

@@ -1,5 +1,3 @@
-/** Parses the query parameters, paths and bodies that several HTTP routes share. */
-
 import type { IncomingMessage } from 'node:http'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'

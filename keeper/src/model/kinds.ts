@@ -158,7 +158,6 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   fetched: withItsHost,
   // What a host's agent can run.
   ability: withItsHost,
-  // A preflight check of a program on a host.
   trial: { whenFull: 'allow', retention: 'The scheduler deletes it when no instance waits for it.' },
   pin: {
     whenFull: 'allow',

@@ -157,7 +157,6 @@ export interface RecordTypes {
   fetched: FetchedRecord
   /** What a host's agent can run. */
   ability: AbilityRecord
-  /** A preflight check of a program on a host. */
   /** A request that an agent checks whether its host can run a program. */
   trial: PreflightRecord
   pin: PinRecord

@@ -37,7 +37,6 @@ const decode = <Value>(bytes: Uint8Array): Value =>
  * `node/member/topics.ts` lists the cluster version that a topic needs.
  */
 export class MemberCall<Request, Answer> {
-  /** Stops answering other members. */
   readonly close: () => void
   readonly #member: CallingMember
   readonly #topic: Topic

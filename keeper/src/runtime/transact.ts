@@ -15,7 +15,6 @@ import { proposeBody } from '../node/writes/propose.js'
 import type { TreeEdit } from '../store/tree/types.js'
 import type { CommandBody, Operation, StoreReader } from '../store/types.js'
 
-/** The dependencies for reading and writing records. */
 export interface Actor {
   readonly member: Member
   readonly clock: Clock

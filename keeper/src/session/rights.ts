@@ -51,14 +51,12 @@ export interface Rights {
 
 export interface Proof {
   readonly socket: Socket
-  /** True if the port asks for client certificates. */
   readonly mutual: boolean
   readonly token?: string | undefined
   /** ZooKeeper port only: the client's `ip:`, `digest:` and `sasl:` principals. Their rights add to the others. */
   readonly atPort?: readonly string[]
 }
 
-/** Authenticates clients and looks up their rights. */
 export interface Gate {
   /** True if there is an access file, or the keeper was started with `--closed`. */
   readonly isEnforced: boolean

@@ -4,6 +4,7 @@ import type { Entry, HardState } from '../raft/types.js'
 import type { LogHead } from './log-records.js'
 import type { LogSegments } from './log-segments.js'
 import { fitsMark, type MarkWriter } from './marks.js'
+import type { Append } from './types.js'
 import type { WriteGate } from './write-gate.js'
 
 /** The entry just before the log's first: the last one that the state flush covers. */
@@ -11,13 +12,6 @@ export interface LogBase {
   readonly index: number
   /** The entry's checksum, which also covers all entries before it. */
   readonly chain: number
-}
-
-export interface Append {
-  readonly entries: readonly Entry[]
-  readonly hardState?: HardState
-  /** Write a record even if there are no entries and neither term nor vote has changed. */
-  readonly force?: boolean
 }
 
 interface Waiting extends Append {

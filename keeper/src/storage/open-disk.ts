@@ -3,6 +3,7 @@ import { type FolderFindings, isLogUsable, recoveredOf, type Stores } from './fi
 import { LogSegments } from './log-segments.js'
 import { LogWriter } from './log-writer.js'
 import { MarkWriter, redoneEntries } from './marks.js'
+import type { KeyAndValue } from './recover.js'
 import { encodeSide, type SideContent } from './side-file.js'
 import { StateWriter } from './state-writer.js'
 import type {
@@ -15,8 +16,6 @@ import type {
   StagedSnapshot,
 } from './types.js'
 import { WriteGate } from './write-gate.js'
-
-type KeyAndValue = { key: Uint8Array; value: Uint8Array }
 
 /** Yields each record and drops the array's reference to it, so that it can be garbage-collected. */
 function* drain(records: KeyAndValue[]): Generator<KeyAndValue> {

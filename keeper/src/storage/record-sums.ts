@@ -3,7 +3,7 @@
  * does not mean that the record is absent.
  */
 
-import { asBuffer } from './record.js'
+import { asBuffer } from '../base/codec.js'
 
 /** Smaller records are not cached: they are cheap to read, and there may be many. */
 const RECORD_BYTES_MIN = 512

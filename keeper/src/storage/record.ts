@@ -1,5 +1,5 @@
 import { crc32 } from '../base/checksum.js'
-import type { ByteWriter } from '../base/codec.js'
+import { asBuffer, type ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 
 /**
@@ -49,8 +49,5 @@ export function unseal(key: Uint8Array, record: Uint8Array): Unsealed {
     throw new KeeperError('E_DATA_VERSION', `record format ${version}, this keeper knows ${RECORD_VERSION}`)
   return { body: bytes.subarray(1, end), sum }
 }
-
-export const asBuffer = (bytes: Uint8Array): Buffer =>
-  Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 
 const hex = (key: Uint8Array): string => asBuffer(key).toString('hex')

@@ -73,7 +73,7 @@ async function greatestGeneration(db: RawDb): Promise<number> {
   return 0
 }
 
-type KeyAndValue = { key: Uint8Array; value: Uint8Array }
+export type KeyAndValue = { key: Uint8Array; value: Uint8Array }
 
 /** What one scan of the records finds besides damage. */
 interface Scanned {

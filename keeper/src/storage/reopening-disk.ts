@@ -3,10 +3,10 @@ import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { StateReader } from '../store/types.js'
-import { type Append, merge } from './log-writer.js'
+import { merge } from './log-writer.js'
 import { type OpenOptions, openMemberDisk } from './member-disk.js'
 import { SpaceGuard } from './space-guard.js'
-import type { DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, StagedSnapshot } from './types.js'
+import type { Append, DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, StagedSnapshot } from './types.js'
 
 type RecordStream = AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 

@@ -9,9 +9,9 @@
  * generation makes the switch. Leftover records of the old generation are ignored.
  */
 
-import { ByteReader, ByteWriter } from '../base/codec.js'
+import { asBuffer, ByteReader, ByteWriter } from '../base/codec.js'
 import type { ConfState } from '../raft/types.js'
-import { asBuffer, seal, unseal } from './record.js'
+import { seal, unseal } from './record.js'
 
 // The first byte of a key: ASCII `m` or `s`.
 const MANIFEST = 0x6d

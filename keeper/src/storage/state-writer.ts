@@ -1,3 +1,4 @@
+import { asBuffer } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { ConfState } from '../raft/types.js'
@@ -5,7 +6,7 @@ import type { StateFlush, StateReader } from '../store/types.js'
 import { FlushChanges, type FlushSlices } from './flush-changes.js'
 import type { LogWriter } from './log-writer.js'
 import type { MarkWriter } from './marks.js'
-import { asBuffer, seal, unseal } from './record.js'
+import { seal, unseal } from './record.js'
 import type { RecordSums } from './record-sums.js'
 import { type FoundState, snapshotView, userRecords } from './recover.js'
 import {

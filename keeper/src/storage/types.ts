@@ -75,7 +75,6 @@ export interface RawLog {
 /** Bytes of one slot of the mark file. */
 export const MARK_SLOT_BYTES = 64 * 1024
 
-/** Everything storage needs of a data folder. */
 export interface RawDisk {
   /** Takes the folder's lock. Rejects with E_DATA_LOCKED. */
   open(): Promise<void>
@@ -186,11 +185,7 @@ export interface MemberDisk {
    * written with the next entries, because Raft may forget it. With `force` there is a synced write in any case. Rejects
    * with E_DISK or E_NO_SPACE. After a failed write, every later write rejects with E_DISK.
    */
-  append(batch: {
-    readonly entries: readonly Entry[]
-    readonly hardState?: HardState
-    readonly force?: boolean
-  }): Promise<void>
+  append(batch: Append): Promise<void>
   /**
    * Writes the state's changes in one atomic, synced batch, after which the log may be truncated. It first waits until
    * the entries that the flush covers are durable here. Rejects with E_NO_SPACE if the flush does not fit. Nothing was
@@ -230,4 +225,11 @@ export interface MemberDisk {
   /** Pending while the folder is being reopened and synchronous reads fail; otherwise undefined. */
   opening(): Promise<void> | undefined
   close(): Promise<void>
+}
+
+export interface Append {
+  readonly entries: readonly Entry[]
+  readonly hardState?: HardState
+  /** Write a record even if there are no entries and neither term nor vote has changed. */
+  readonly force?: boolean
 }

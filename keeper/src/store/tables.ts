@@ -1,11 +1,12 @@
 /** The tables of the persistent state, and their records in a flush. Table numbers are on disk: append only. */
 
+import { asBuffer } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import { decodeKv, numberBytes, readNumber } from './keys/kv-codec.js'
 import type { Journal } from './pages/journal.js'
 import { lazily } from './pages/lazily.js'
 import type { FlushedValues } from './pages/overflow-values.js'
-import { asBuffer, type Page, readPage } from './pages/page.js'
+import { type Page, readPage } from './pages/page.js'
 import { PagedMap } from './pages/paged-map.js'
 import { StateHash } from './pages/state-hash.js'
 import type { KeyValue, StatePut, StateReader } from './types.js'

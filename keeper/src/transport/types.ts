@@ -88,3 +88,5 @@ export interface Transport {
   recheckPeers?(): void
   close(): Promise<void>
 }
+
+export type PeerMessageOf<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>

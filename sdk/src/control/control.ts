@@ -177,7 +177,6 @@ export class Control {
     this.#reportLifecycle()
   }
 
-  /** Called when a keeper accepts the stream. */
   welcomed(): void {
     this.#live = true
     this.sampler.start()
@@ -188,7 +187,6 @@ export class Control {
     this.#deps.calls.welcomed()
   }
 
-  /** Called when the stream to the keeper is lost. */
   disconnected(): void {
     this.#deps.calls.disconnected()
     this.hiding.disconnected()

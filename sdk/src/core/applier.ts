@@ -10,7 +10,6 @@ import { Swapper } from './swapper.js'
 import { parseValue } from './values.js'
 import { type RefusedSet, Withheld } from './withheld.js'
 
-/** Gets the reason, and the config that is the cause if one is known. */
 type Refused = (reason: string, culprit?: string) => void
 
 /**

@@ -104,7 +104,6 @@ export class Calls {
     for (const call of this.#open.pending.values()) this.#send(call)
   }
 
-  /** Called when the stream to the keeper is lost. */
   disconnected(): void {
     this.#isLive = false
     for (const call of this.#open.pending.values()) {

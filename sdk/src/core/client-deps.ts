@@ -54,7 +54,6 @@ export interface ClientDeps
   readonly resumed?: Resumed | undefined
   /** Set in a worker, whose lead has the session of the instance. */
   readonly worker?: Pick<FeedDeps, 'offered'> & Pick<ControlDeps, 'hidden'>
-  /** Called when a keeper has confirmed a heartbeat. */
   confirmed?(): void
   /** As `Hello.is_companion`. */
   readonly isCompanion?: boolean

@@ -9,7 +9,6 @@ import type { Done, Listener, Round } from './listener.js'
 import type { Fill } from './process-values.js'
 import { runValidate, type Validate } from './validators.js'
 
-/** The keeper's response to subscriptions, in a Welcome or a SubscribeResult. */
 export interface SubscribeOutcome {
   readonly refused: readonly SubscribeFailure__Output[]
   readonly absent: readonly string[]

@@ -45,7 +45,6 @@ export class Pending<Body, Answer> {
 }
 
 export interface RequestsHost {
-  /** Called when there is something to send. */
   wake(): void
   /** Called when a request is overdue, so that the session probes the keeper. */
   slow(): void

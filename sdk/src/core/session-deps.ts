@@ -30,7 +30,6 @@ export interface SessionDeps {
   isHolding(): boolean
   /** A confirmed heartbeat has extended `aliveUntilMs`. */
   onConfirmed(): void
-  /** Called when a heartbeat is sent. */
   onBeat(): void
   readonly resumed?: Resumable | undefined
 }

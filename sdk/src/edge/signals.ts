@@ -3,7 +3,6 @@ import { constants } from 'node:os'
 import type { Connection } from '../core/connection.js'
 import { limits } from '../limits.js'
 
-/** The part of a `Keeper` that signal handling uses. */
 interface Leavable {
   leave(reason: string): Promise<void>
   onConnection(callback: (connection: Connection) => void): unknown

@@ -66,7 +66,6 @@ export class Sampler {
     this.#dueAtMs = Number.POSITIVE_INFINITY
   }
 
-  /** Called when a heartbeat is sent. */
   beat(): void {
     const { runtime, takeUsage } = this.#deps
     const nowMs = runtime.monotonicMs()

@@ -19,7 +19,6 @@ interface Lease {
 
 const allKeys = { key: Buffer.of(0), rangeEnd: Buffer.of(0) }
 
-/** Serves `keeper.kv`: requests, leases and watches. */
 export class MemoryKv {
   readonly #timers: Timers
   readonly #space = new KeySpace()

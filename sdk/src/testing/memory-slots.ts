@@ -31,7 +31,6 @@ interface Newest {
   readonly held: HeldSlot
 }
 
-/** Assigns the slots of roles to standbys, and sends each process its assignment. */
 export class MemorySlots {
   /** If true, only the test assigns slots, in every role. */
   isManual = false

@@ -6,6 +6,7 @@ import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseEndpoints, tlsFiles } from '../../client/connection.js'
 import type { Joining } from '../../client/sites/joining.js'
+import type { RenderTarget } from '../../compiler/types.js'
 import { type Context, type GlobalOptions, withContext } from '../context.js'
 import { parseSignal } from '../exec/child.js'
 import { countGoroutines, goProfile, parsePprof } from '../exec/go-profile.js'
@@ -13,7 +14,7 @@ import { runLifecycle } from '../exec/lifecycle.js'
 import { parseCommand, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
-import { claimTargets, parseTargets, type RenderedFile } from '../exec/targets.js'
+import { claimTargets, parseTargets } from '../exec/targets.js'
 import { parseUp } from '../exec/up.js'
 import { collect, parseDuration } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
@@ -171,7 +172,7 @@ function throwUnlessAborted(error: unknown, signal: AbortSignal): undefined {
 async function supervise(
   keeper: Keeper,
   supervisor: Supervisor,
-  targets: readonly RenderedFile[],
+  targets: readonly RenderTarget[],
   { joinTimeoutMs: timeoutMs = 0, signal }: JoinOptions,
 ): Promise<number> {
   const wait = { timeoutMs, ...(signal && { signal }) }

@@ -1,9 +1,7 @@
-/** Turns a config into the text of a file, for `keeper exec`. */
-
 import type { Lists, RenderedText } from '@keeper/agent'
 import type { Lacks } from '../../compiler/refs/process.js'
 import { type RenderedConfig, rendered } from '../../compiler/render/rendered.js'
-import type { RenderedFile } from './targets.js'
+import type { RenderTarget } from '../../compiler/types.js'
 
 const underExec: Lacks = {
   address: 'set KEEPER_ADDRESS for keeper exec',
@@ -13,7 +11,7 @@ const underExec: Lacks = {
 
 /** As `rendered`, for `keeper exec`. It takes the address, folder and ports from the variables that an agent would set. */
 export function renderedByExec(
-  target: RenderedFile,
+  target: RenderTarget,
   config: RenderedConfig,
   instance: string,
   lists: Lists,

@@ -12,13 +12,14 @@ import {
 } from '@keeper/agent/programs'
 import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { platform } from '../../base/platform.js'
+import type { RenderTarget } from '../../compiler/types.js'
 import { Child, type ChildOptions } from './child.js'
 import { renderedByExec } from './render.js'
-import { type RenderedFile, readTarget, withDraft, withFolder, writeAll } from './targets.js'
+import { readTarget, withDraft, withFolder, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
-  readonly targets: readonly RenderedFile[]
+  readonly targets: readonly RenderTarget[]
   readonly command: readonly string[]
   readonly onChange: 'signal' | 'reread' | undefined
   readonly check: readonly string[] | undefined
@@ -33,7 +34,6 @@ export interface SupervisorOptions {
   onStarted(pid: number): void
 }
 
-/** Starts and stops the command, and keeps its config files current. */
 export class Supervisor {
   readonly #options: SupervisorOptions
   #files: ConfigFiles | undefined
@@ -162,7 +162,6 @@ export class Supervisor {
     this.#updates?.close()
   }
 
-  /** The error that keeps the files from being written, if any. */
   get writeError(): unknown {
     return this.#feedError()
   }

@@ -21,26 +21,19 @@ import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { syncFile } from '../../base/platform.js'
 import { readInput } from '../../base/read-input.js'
-
-/** One `--render` file. */
-export interface RenderedFile {
-  readonly name: string
-  /** The JSON pointer of the part to render; '' for the whole value. */
-  readonly pointer: string
-  readonly file: string
-}
+import type { RenderTarget } from '../../compiler/types.js'
 
 /**
  * Parses `--render` values: `push/room=/run/room.json`, `push/room#/redis=/run/redis.env`. Throws E_INVALID_ARGUMENT.
  */
-export function parseTargets(given: readonly string[]): RenderedFile[] {
+export function parseTargets(given: readonly string[]): RenderTarget[] {
   const targets = given.map(parseTarget)
   const twice = targets.find((one, at) => targets.findIndex(({ file }) => file === one.file) !== at)
   if (twice) throw invalidArgument(`--render: ${twice.file} is given twice`)
   return targets
 }
 
-function parseTarget(text: string): RenderedFile {
+function parseTarget(text: string): RenderTarget {
   const at = text.indexOf('=')
   const [what, file] = [text.slice(0, at), text.slice(at + 1)]
   const [name = '', pointer = ''] = what.split(/#(.*)/s, 2)
@@ -53,7 +46,7 @@ function parseTarget(text: string): RenderedFile {
  * Before the command starts: locks each file, tries a write in its folder, and removes old drafts.
  * Returns the locks. Throws E_RENDER_TARGET.
  */
-export async function claimTargets(targets: readonly RenderedFile[]): Promise<HostLock[]> {
+export async function claimTargets(targets: readonly RenderTarget[]): Promise<HostLock[]> {
   const locks: HostLock[] = []
   for (const { file } of targets) {
     try {
@@ -121,7 +114,7 @@ export async function withDraft<Result>(
 
 /** Makes a private folder beside the first target, where writing is known to work, and removes it after `use`. */
 export async function withFolder<Result>(
-  targets: readonly RenderedFile[],
+  targets: readonly RenderTarget[],
   use: (folder: string) => Promise<Result>,
 ): Promise<Result> {
   const file = targets[0]?.file ?? ''

@@ -3,7 +3,6 @@ import type { Json } from '../../compiler/text/json.js'
 import type { FileContent } from './content.js'
 import type { Item } from './item.js'
 
-/** Collects what the imported configs need in `_keeper/settings.yaml`. */
 export class ImportSettings {
   readonly #flat = new Set<string>()
   readonly #formats = new Map<string, Json>()

@@ -13,7 +13,6 @@ interface Completions {
 export const shells = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof shells)[number]
 
-/** A script that completes commands, options and their choices, and files elsewhere. */
 export function completionScript(program: Command, shell: Shell): string {
   const nodes = nodesOf(program, [])
   return shell === 'fish'

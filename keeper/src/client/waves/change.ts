@@ -24,9 +24,9 @@ export interface Checked {
   readonly guards: readonly string[]
   /** The configs that holds keep out of the waves. */
   readonly leftOut?: readonly string[]
-  /** Those of them that differ from their files here. */
+  /** The configs of `leftOut` that differ from their files at this site. */
   readonly differing?: readonly string[]
-  /** Those of them whose change is not live here. */
+  /** The configs of `leftOut` whose change is not live at this site. */
   readonly waiting?: readonly string[]
   /** Publishes it. It is safe to repeat. */
   publish(wave: Wave): Promise<void>

@@ -1,5 +1,3 @@
-/** Writes values as files, for programs that read files. */
-
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import type { ScalarTag } from 'yaml'
 import { decodeText } from '../../base/codec.js'

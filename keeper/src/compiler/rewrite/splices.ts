@@ -1,5 +1,3 @@
-/** Collects replacements in a text, and makes them in one pass. */
-
 interface Splice {
   readonly start: number
   readonly end: number

@@ -5,7 +5,6 @@ import { eachTemplate, placeholdersIn } from '../refs/placeholders.js'
 import type { Issue } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
 
-/** Checks the rules of the access file that its schema cannot express. */
 export function accessProblems(lines: Json): Issue[] {
   const issues: Issue[] = []
   // With a reference, a publisher of the other config could grant permissions.

@@ -66,7 +66,6 @@ const kinds: readonly LineKind[] = [
   { needs: ['from', 'role'], takes: ['address'], formats: instanceFormats },
 ]
 
-/** Checks the rules that the schema cannot express. */
 export function bridgeProblems(value: Json): Issue[] {
   if (!isArray(value) || value.length > limits.bridgeLinesMax) return []
   const issues: Issue[] = []

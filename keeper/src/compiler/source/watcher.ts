@@ -18,8 +18,6 @@ export interface WatchOptions {
   /** The directory that had vanished is back; a tree follows if it differs. */
   readonly onBack?: () => void
   readonly clock?: Clock
-  /** Quiet time after the last event when one path changed; default limits.settleOneMs. */
-  readonly settleOneMs?: number
   /** Quiet time when several paths changed; default limits.settleManyMs. */
   readonly settleManyMs?: number
   /** How often to check whether the directory itself was removed or replaced. */
@@ -151,9 +149,9 @@ class TreeWatcher implements TreeWatch {
   }
 
   #settle(changes: Changes): void {
-    const { settleOneMs = limits.settleOneMs, settleManyMs = limits.settleManyMs } = this.#options
+    const { settleManyMs = limits.settleManyMs } = this.#options
     const isOne = changes.paths.size === 1 && !changes.paths.has('')
-    this.#settleIn(Math.max(0, Math.min(isOne ? settleOneMs : settleManyMs, this.#leftMs(changes))))
+    this.#settleIn(Math.max(0, Math.min(isOne ? limits.settleOneMs : settleManyMs, this.#leftMs(changes))))
   }
 
   #settleIn(delayMs: number): void {

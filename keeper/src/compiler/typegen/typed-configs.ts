@@ -61,7 +61,6 @@ const valuesOf = (config: CompiledConfig, output: CompileOutput): Json[] =>
 export interface GeneratedTypes {
   readonly text: string
   readonly sections: readonly ModuleSection[]
-  /** What the user should know about the module. */
   readonly notes: readonly string[]
   /** The names of the configs in an existing module of the same language. */
   namesIn(existing: string): readonly string[]

@@ -1,5 +1,3 @@
-/** The permission checks that table.ts assigns to operations. */
-
 import type { Operation__Output, Request__Output, TxnRequest__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { inAudience, type Labels } from '../../model/audience.js'

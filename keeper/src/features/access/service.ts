@@ -12,7 +12,6 @@ import { lineForHost } from './hosts.js'
 import { isOfSource } from './sources.js'
 import type { Tokens } from './tokens.js'
 
-/** keeper.v1.Access: tokens, and what the access file says of a principal. */
 export function accessService(member: Member, gate: AccessGate, tokens: Tokens, calls: Calls): AccessHandlers {
   const viewOf = (record: TokenRecord): TokenView => ({
     name: record.name,

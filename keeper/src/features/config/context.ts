@@ -10,7 +10,6 @@ import type { ConfigPush } from './push/config-push.js'
 import type { KnownParts } from './service/known-parts.js'
 import type { DirectoryState } from './watched-directory/types.js'
 
-/** The dependencies of the config services and HTTP routes. */
 export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   readonly push: Pick<ConfigPush, 'cluster' | 'keys' | 'readers' | 'maskOf'>

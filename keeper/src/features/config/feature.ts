@@ -85,7 +85,6 @@ export interface ConfigFeature extends Feature {
   readonly firstOutcome: Promise<void>
 }
 
-/** Config files as typed data: compiled, published, sent to the processes they are meant for. */
 export function configFeature(platform: Platform, options: ConfigFeatureOptions): ConfigFeature {
   const published = new Listeners<[published: Published]>()
   const outcomes = new Listeners<[outcome: SourceOutcome]>()

@@ -62,7 +62,6 @@ export interface PublishView extends StagingView, SecretsView {
   secretNames(): readonly string[]
   source(source: string): Stored<SourceRecord> | undefined
   sources(): readonly { readonly source: string; readonly stored: Stored<SourceRecord> }[]
-  /** Parked change sets, by id. */
   pending(): readonly Stored<PendingRecord>[]
   /** All configs, including removed ones. */
   configs(): readonly Stored<ConfigRecord>[]

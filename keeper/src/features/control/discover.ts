@@ -2,10 +2,8 @@ import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { advertOf, type Presence } from '../../model/presence.js'
-import type { PresenceFeed } from './presence.js'
+import type { Loads, PresenceFeed } from './presence.js'
 import type { DiscoverQuery } from './service.js'
-
-type Loads = Readonly<Record<string, number>>
 
 export interface DiscoveryOptions {
   readonly clock: Clock

@@ -26,7 +26,7 @@ interface HidingParts extends Actor {
 }
 
 /**
- * A member's callers have the change when it says so. Without its word they have the change only once they have left
+ * A member's callers have the change when it confirms so. Otherwise they have the change only once they have left
  * it. The log shows that for sessions, whose records name the member with their stream. A member that is cut off sends
  * its other callers away, which takes it `limits.callersSentAwayMs`. One that is paused cannot, so they stay until
  * their own timeout, which `limits.callersLeaveMs` stands for.

@@ -18,7 +18,7 @@ import { FollowedRole, type ListHead } from './followed-role.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
 
-type Loads = Readonly<Record<string, number>>
+export type Loads = Readonly<Record<string, number>>
 
 const isExcluded = ({ away, unknown }: Presence): boolean => away && !unknown
 

@@ -38,13 +38,11 @@ export interface DeployFeature extends Feature {
   usageAt(host: string): Promise<Record<string, Used>>
   /** Starts the instances that were stopped on their hosts. Rejects with E_CONFLICT if one stays stopped. */
   endHostStops(paths: readonly string[]): Promise<void>
-  /** The warnings for the client about a change of role files. */
   checkChange(change: GuardedChange): readonly string[]
   /** The deployed instances of a target that the client may read. `withUsage` queries their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
 }
 
-/** Places the processes of roles on hosts, and sends orders to the agents. */
 export function deployFeature(base: Platform, options: DeployOptions): DeployFeature {
   const platform = { ...base, ...options }
   const { member, hostRule } = platform

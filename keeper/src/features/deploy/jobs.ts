@@ -15,7 +15,6 @@ import { causeOf } from '../../model/sentences.js'
 import { type Fleet, hasEnded, type PlacedInstance } from './fleet.js'
 import type { DeployedRole } from './roles.js'
 
-/** What the role's planner provides for one job instance. */
 export interface JobContext {
   /** True if the job's current host can still run it. */
   readonly fitsHost: boolean

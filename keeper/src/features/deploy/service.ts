@@ -14,7 +14,7 @@ import type {
   RunsRequest__Output,
 } from '@keeper/proto'
 import { type AgentAsk, fromPlain, type Plain, toPlain } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { batchesBySize } from '../../base/lists.js'
 import type { Moment } from '../../model/health.js'
@@ -175,11 +175,7 @@ async function logs(
 ): Promise<LogsResponse> {
   let oldSinceMs = await quorum.read({ orOld, signal })
   const [path, ...others] = requirePlaced(member.store, target, (one) => rights.may('read', one))
-  if (others.length > 0)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${target} is ${others.length + 1} processes: name one, such as ${path}`,
-    )
+  if (others.length > 0) throw invalidArgument(`${target} is ${others.length + 1} processes: name one, such as ${path}`)
   const host = readRecord(member.store, namespace, 'placement', path)?.record.host
   if (!host) throw new KeeperError('E_NOT_FOUND', `${target} has no host: \`keeper ps ${target}\` says why`)
   const read: LogSource['read'] = async (from) => {

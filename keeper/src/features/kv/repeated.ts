@@ -15,7 +15,7 @@ import type {
   Txn,
 } from '../../store/types.js'
 
-type Done = Extract<CommandResult, { ok: true }>
+export type Done = Extract<CommandResult, { ok: true }>
 type Reader = Pick<StoreReader, 'rangeAt'>
 
 const everything = { limit: 0, keysOnly: false, countOnly: false } as const

@@ -20,15 +20,13 @@ import { id64, uint } from '../../session/grpc/calls.js'
 import { publicError, wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionView } from '../../session/wire/options.js'
 import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../store/types.js'
-import { wholeResults } from './repeated.js'
+import { type Done, wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 
 export interface KvRequester {
   readonly principal: string
   readonly requestId?: RequestId
 }
-
-type Done = Extract<CommandResult, { ok: true }>
 
 /** Executes requests at one member. Every method throws KeeperErrors. */
 export class KvRequests {

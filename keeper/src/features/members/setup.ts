@@ -53,7 +53,6 @@ export interface MemberSetup {
   readonly peerAddress: string
   /** The ids of the voters that founded the keeper cluster. */
   readonly voters: readonly number[]
-  /** Sets the handler for keepers that start with --join. */
   answerJoins(join: (request: JoinRequest) => Promise<JoinAnswer>): void
   /** Closes the peer port. The member closes the transport. */
   close(): Promise<void>

@@ -36,7 +36,7 @@ export class ClockSymptoms {
   symptoms(): Symptom[] {
     const { store } = this.#platform.member
     const { time } = this.#sources
-    // A cluster time that is about to step is no measure for the clocks of hosts.
+    // The clocks of hosts are not compared with a cluster time that is about to step.
     if (time.willStep) this.#hosts.clear()
     else this.#askHosts()
     const keepers = Array.from(time.machines(), ([id, aheadMs]) => [readMemberName(store, id), aheadMs] as const)

@@ -139,7 +139,7 @@ class Problems implements Reconciler {
     return this.#hasFindings ? limits.problemCheckMs : this.#scope.untilNext(limits.problemIdleCheckMs)
   }
 
-  /** A bad change is no problem of its own once a problem of its role's processes has told of it. */
+  /** A bad change gets no separate problem once a problem of its role's processes has reported it. */
   #toldOnce(symptoms: readonly Symptom[]): Symptom[] {
     const open = [...this.#records().values()].filter(({ record }) => !record.endedMs && record.processes.length > 0)
     const isTold = ({ kind, item, role }: Symptom): boolean =>

@@ -1,7 +1,5 @@
-/** Collects the exit records of one instance from the hosts that store them. */
-
 import type { Plain } from '@keeper/proto'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readProcess } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -49,11 +47,7 @@ export async function readExits(
   const [path, ...others] = present.length > 0 ? present : readable([...kept(), ...selectEnded(store, target)])
   if (path === undefined)
     throw new KeeperError('E_NOT_FOUND', `no process is known as ${target}: \`keeper ps\` lists processes`)
-  if (others.length > 0)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${target} is ${others.length + 1} processes: name one, such as ${path}`,
-    )
+  if (others.length > 0) throw invalidArgument(`${target} is ${others.length + 1} processes: name one, such as ${path}`)
   const { placement } = readProcess(store, path)
   const keeping = abilities.flatMap(({ path: host, record }) => (record.exits?.includes(path) ? [host] : []))
   const hosts = [...new Set([...(placement?.host ? [placement.host] : []), ...keeping])]

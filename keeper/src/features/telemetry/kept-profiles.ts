@@ -88,7 +88,7 @@ export class KeptProfiles {
     return join(this.#folder, name)
   }
 
-  /** What is damaged is left out, and the next `add` removes its files. */
+  /** A damaged entry is left out, and the next `add` removes its files. */
   async #load(): Promise<KeptProfile[]> {
     const textOf = (name: string): Promise<string> => readFile(this.#path(name), 'utf8').catch(() => '')
     const texts = [await textOf(INDEX), ...(await textOf(JOURNAL)).split('\n')]

@@ -30,7 +30,6 @@ export interface NewEntry {
 
 type EntryMaker = (event: Event, path: string) => Omit<NewEntry, 'namespace'> | undefined
 
-/** The entries for the changes of one revision of the system keyspace. */
 export function entriesOf(events: readonly Event[]): NewEntry[] {
   // A clean leave or a replacement also writes a `lastword` or `instance` record. Its deletions are then no loss.
   const ended = new Set(

@@ -108,7 +108,7 @@ export class ChangeWatch implements Watch {
     }
   }
 
-  /** A process that is no different from the plainly well ones joins them again. */
+  /** Stops tracking a process separately once it equals the plainly well ones. */
   #track(witnesses: readonly Witness[], plainMs: number): void {
     for (const one of witnesses) {
       const isProven = one.wellMs >= plainMs && one.provenAgoMs <= OVERDUE_MS

@@ -17,7 +17,6 @@ import { FrameCutter, type JuteReader, JuteWriter, Malformed, Op } from './wire.
 import { knownCode, readWrite, writeAnswer, writeTypes, type ZooKeeperWrite } from './writes.js'
 
 export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
-  /** True if the port requests client certificates. */
   readonly mutual: boolean
   readonly requestBytesMax: number
   readonly watches: ZnodeWatches

@@ -133,7 +133,6 @@ export interface ChangeSetRecord extends Authored {
   readonly removed: readonly string[]
   readonly source: string
   readonly action: string
-  /** The id of the change set that this one undid. */
   readonly undoes?: string
   /** The ids of the earlier change sets that the keepers took back with it. */
   readonly alsoUndoes?: readonly string[]
@@ -245,7 +244,6 @@ export interface Guard {
 /** The effects of an intervention (a rollback, an undo or an edit), besides the new values. */
 export interface ParkedIntervention {
   readonly holds: readonly string[]
-  /** The id of the change set that the intervention undoes. */
   readonly undoes?: string
   /** Set if it undoes only some configs of that change set. */
   readonly isPart?: true

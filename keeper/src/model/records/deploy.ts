@@ -1,7 +1,7 @@
 /** Records of deployments: hosts, placements of instances, and agents' reports. All are in the default namespace. */
 
 import type { Fetched, ProcessCause, Program, Report } from '@keeper/agent'
-import { decodeText } from '../../base/codec.js'
+import { asBuffer, decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import type { Labels } from '../audience.js'
 import type { Decision } from './config.js'
@@ -19,11 +19,11 @@ export const DEPLOYED_LABEL = 'deployed'
 
 /** True if a config's JSON has a `${ref:process#…}` placeholder, which is filled in for each process. */
 export const hasProcessMark = (bytes: Uint8Array | undefined): bytes is Uint8Array =>
-  bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${ref:process#')
+  bytes !== undefined && asBuffer(bytes).includes('${ref:process#')
 
 /** True if a config's JSON, or a file, has a list of instances such as `{{#instances shop/api}}`. */
 export function hasListMark(bytes: Uint8Array | undefined): bytes is Uint8Array {
-  const buffer = bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+  const buffer = bytes && asBuffer(bytes)
   return (
     buffer?.includes('instances') === true &&
     /\{\{ *[#^] *instances(?:[ \t]|\\t)+[^\s/]{0,500}\//.test(buffer.toString('latin1'))

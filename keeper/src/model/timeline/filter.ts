@@ -1,5 +1,3 @@
-/** The filters of the timeline, for the command line and the console. */
-
 import { invalidArgument } from '../../base/errors.js'
 import { parseTimeRange } from '../../base/times.js'
 import type { ProcessIdentity } from '../records/process.js'

@@ -59,7 +59,7 @@ export function isCrash(end: {
   return exitCode !== undefined && !stopCodes.includes(exitCode)
 }
 
-/** True for a process that crashed, or ended without a word. */
+/** True for a process that crashed, or ended without reporting why. */
 export const isLoss = (final: FinalStateRecord): boolean => final.why !== 'left' || isCrash(final)
 
 /** True if the line reports a fault, such as an exit that nobody requested. */

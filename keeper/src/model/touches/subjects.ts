@@ -11,7 +11,6 @@ import { decodeRole, deployedPaths, type RoleSpec, roleFileName, roleOfFile } fr
 import type { Rollout } from '../rollout/record.js'
 import { labelsOfPath } from '../selector.js'
 
-/** The part of the store that tells which processes a change touches. */
 export interface TouchView {
   readonly namespace: string
   /** The programs that read by HTTP, with one entry per config read. Empty unless the members were queried. */

@@ -23,7 +23,7 @@ export interface Look
   readonly row: LiveRow | undefined
   readonly session: bigint | undefined
   readonly old: OldProblems
-  /** True if its last session ended without a word, though the keepers were there to hear one. */
+  /** True if its last session ended without a goodbye, although the keepers were reachable. */
   readonly wasKilled: boolean
   readonly demoted: DemotedRecord | undefined
   /** Its faults that count against a change though it stays healthy. */

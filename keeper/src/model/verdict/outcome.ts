@@ -18,7 +18,7 @@ export interface Times {
 
 /** One exit may be chance. The restart tries the change again, and a second exit decides. */
 const EXITS_MAX = 1
-/** Without an agent, an end without a word may also be a restart by another supervisor. */
+/** Without an agent, an end without a goodbye may also be a restart by another supervisor. */
 const UNEXPLAINED_EXITS_MAX = 2
 
 export function witnessOf(facts: ProcessFacts, times: Times): Witness {

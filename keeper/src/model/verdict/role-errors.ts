@@ -33,7 +33,7 @@ export class RoleErrors {
   readonly #known = new Map<string, Known>()
   /** The last test that was not fine. */
   #doubt: { readonly test: ErrorTest; readonly atMs: number } | undefined
-  /** The doubt of an earlier leader, who knew the time before the change. */
+  /** The doubt of an earlier leader, which saw the error rates before the change. */
   readonly #inherited: ErrorDoubt | undefined
 
   constructor(role: string, isOfTakenBack: (wallMs: number) => boolean, inherited?: ErrorDoubt) {

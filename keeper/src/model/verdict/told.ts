@@ -1,4 +1,4 @@
-/** What the stored records say of a change, for all who read a verdict. Nothing here judges. */
+/** What the stored records say of a change, for each reader of a verdict. This file decides no verdict. */
 
 import type { StoreReader } from '../../store/types.js'
 import { changeSetAt } from '../history.js'

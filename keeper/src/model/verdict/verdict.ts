@@ -159,7 +159,7 @@ function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
 function isLone({ witnesses: all, step }: Evidence): boolean {
   const against = saying(all, 'against')
   const others = all.filter((one) => one.wasSent && !one.isStandby && (one.says === 'well' || one.says === 'due'))
-  // The failure of a whole role is no chance, however many processes of other roles have the change.
+  // The failure of a whole role is not a coincidence, however many processes of other roles have the change.
   const isFew = against.length < sizeOf(others) * LONE_SHARE && sameRole(others, against[0]).length > 0
   return step !== 1 && sizeOf(others) >= MANY && (against.length === 1 || isFew)
 }

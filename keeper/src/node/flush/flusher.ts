@@ -77,7 +77,6 @@ export interface FlusherParts {
   readonly logger: Logger
   readonly policy: FlushPolicy
   readonly durations?: Durations | undefined
-  /** Returns the Raft configuration as of the applied index. */
   readonly confState: () => ConfState
   /** This member's stagger offset: 0 ≤ share < 1. */
   readonly share: () => number

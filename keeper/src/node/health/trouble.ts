@@ -4,7 +4,6 @@ import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Trouble } from '../types.js'
 
-/** What a member tells the others about its progress. */
 export interface Vitals {
   /** The time that a synced write takes; absent if the last one is too long ago to say anything. */
   readonly writeMs?: number | undefined

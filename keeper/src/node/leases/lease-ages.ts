@@ -68,13 +68,11 @@ export class LeaseAges {
     return Math.max(0, this.#servedMs - (this.#renewedAt.get(id) ?? 0))
   }
 
-  /** Handles a peer request on `renewedTopic`. */
   answerRenewed(body: Uint8Array): Uint8Array {
     this.#note(decodeIds(body))
     return new Uint8Array()
   }
 
-  /** Handles a peer request on `delayedTopic`. */
   answerDelayed(body: Uint8Array): Uint8Array {
     const ids = decodeIds(body)
     const delaysMs = ids.splice(ids.length / 2).map(Number)

@@ -1,11 +1,9 @@
 import { KeeperError } from '../../base/errors.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Keyspace } from '../../store/types.js'
-import type { PeerMessage } from '../../transport/types.js'
+import type { PeerMessage, PeerMessageOf } from '../../transport/types.js'
 import { type Delays, listDelays, noDelays, readDelays } from './delays.js'
 import type { Lessor } from './lessor.js'
-
-type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
 interface Batch {
   /** The leases, each with its delay. */
@@ -74,7 +72,7 @@ export class Renewals {
   }
 
   /** On the leader: handles a follower's batch. */
-  async serve(from: MemberId, message: Message<'renew' | 'renewDelayed'>): Promise<void> {
+  async serve(from: MemberId, message: PeerMessageOf<'renew' | 'renewDelayed'>): Promise<void> {
     const { id, keyspace, leases } = message
     const delays = message.kind === 'renew' ? noDelays : readDelays(leases, message.delaysMs)
     try {
@@ -85,7 +83,7 @@ export class Renewals {
     }
   }
 
-  renewed({ id, unknown }: Message<'renewed'>): void {
+  renewed({ id, unknown }: PeerMessageOf<'renewed'>): void {
     this.#sent.get(id)?.batch.unknown.resolve(new Set(unknown))
     this.#sent.delete(id)
   }

@@ -3,10 +3,8 @@ import { decodeText, encodeText } from '../../base/codec.js'
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
-import type { PeerMessage } from '../../transport/types.js'
+import type { PeerMessage, PeerMessageOf } from '../../transport/types.js'
 import type { Topic } from './topics.js'
-
-type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
 /** Handles the requests on one topic. An error that it throws is sent to the requester. */
 export type RequestHandler = (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>
@@ -57,11 +55,11 @@ export class PeerRequests {
     }
   }
 
-  async serve(from: MemberId, { id, topic, body }: Message<'ask'>): Promise<void> {
+  async serve(from: MemberId, { id, topic, body }: PeerMessageOf<'ask'>): Promise<void> {
     this.#parts.send(from, [await this.#answer(from, id, topic, body)])
   }
 
-  answered(from: MemberId, { id, code, body }: Message<'answer'>): void {
+  answered(from: MemberId, { id, code, body }: PeerMessageOf<'answer'>): void {
     if (this.#pending.get(id)?.to !== from) return
     const pending = this.#take(id)
     // An empty code means success. Otherwise the body is the error's message.
@@ -82,7 +80,7 @@ export class PeerRequests {
     for (const id of [...this.#pending.keys()]) this.#take(id)?.reject(error)
   }
 
-  async #answer(from: MemberId, id: string, topic: string, body: Uint8Array): Promise<Message<'answer'>> {
+  async #answer(from: MemberId, id: string, topic: string, body: Uint8Array): Promise<PeerMessageOf<'answer'>> {
     try {
       const handler = this.#handlers.get(topic)
       if (!handler) throw new KeeperError('E_UNSUPPORTED', `this member has no handler for "${topic}"`)

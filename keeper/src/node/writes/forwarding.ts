@@ -1,10 +1,9 @@
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import type { MemberId } from '../../raft/types.js'
 import { joinBatch, openBatch } from '../../store/commands/command-codec.js'
-import type { PeerMessage } from '../../transport/types.js'
+import type { PeerMessage, PeerMessageOf } from '../../transport/types.js'
 import type { Bundle, BundleGroup } from './proposal-queue.js'
 
-type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 type Send = (to: MemberId, messages: readonly PeerMessage[]) => void
 
 /** Number of batch ids that a leader remembers per term, so that a duplicate message is not appended twice. */
@@ -66,7 +65,7 @@ export class Forwarding {
     }
   }
 
-  proposed({ id, place }: Message<'proposed'>): void {
+  proposed({ id, place }: PeerMessageOf<'proposed'>): void {
     let offset = place.offset
     for (const bundle of this.#take(id)) {
       bundle.placed({ ...place, offset })
@@ -74,7 +73,7 @@ export class Forwarding {
     }
   }
 
-  refused({ id, code, message }: Message<'refused'>): void {
+  refused({ id, code, message }: PeerMessageOf<'refused'>): void {
     const error = new KeeperError(isErrorCode(code) ? code : 'E_PROPOSAL_DROPPED', message)
     for (const bundle of this.#take(id)) bundle.refuse(error)
   }
@@ -83,7 +82,11 @@ export class Forwarding {
    * On the leader: turns a follower's batch into a bundle for the queue. Undefined for a duplicate, stale or
    * malformed batch.
    */
-  accept(from: MemberId, { id, term, batch }: Message<'propose'>, leadsTerm: number | undefined): Bundle | undefined {
+  accept(
+    from: MemberId,
+    { id, term, batch }: PeerMessageOf<'propose'>,
+    leadsTerm: number | undefined,
+  ): Bundle | undefined {
     if (leadsTerm !== term) {
       this.#send(from, [{ kind: 'refused', id, code: 'E_PROPOSAL_DROPPED', message: 'no longer the leader' }])
       return undefined

@@ -31,7 +31,6 @@ export class GrpcHealth {
     this.#ready = ready
   }
 
-  /** Notifies the watching clients if readiness has changed. */
   refresh(): void {
     for (const watch of this.#watches) watch.note()
   }

@@ -16,7 +16,6 @@ export interface ApiOptions extends Omit<GrpcListenerOptions, 'server' | 'accept
   readonly services: readonly Service[]
   /** The readiness that the gRPC health service reports. */
   readonly ready: () => boolean
-  /** Gets the time of each unary call. */
   readonly timings?: Timings
   /** The handlers are also registered here, for in-process calls. */
   readonly localCalls?: LocalCalls

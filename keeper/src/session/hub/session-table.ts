@@ -1,5 +1,3 @@
-/** The sessions whose newest stream is, or was, at this member, and how each of them ends. */
-
 import { KeeperError } from '../../base/errors.js'
 import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'

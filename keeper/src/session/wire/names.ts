@@ -1,5 +1,3 @@
-/** Validates the names that clients send: their identities and config names. */
-
 import { KeeperError } from '../../base/errors.js'
 import { limits as allLimits } from '../../base/limits.js'
 import type { SessionLimits } from './options.js'

@@ -1,7 +1,7 @@
 import type { Level } from 'level'
 import { limits } from '../../base/limits.js'
 
-type Database = Level<Uint8Array, Uint8Array>
+export type Database = Level<Uint8Array, Uint8Array>
 type Batch = ReturnType<typeof newBatch>
 
 const newBatch = (db: Database) => db.batch()

@@ -4,11 +4,10 @@ import { Level } from 'level'
 import { KeeperError } from '../../base/errors.js'
 import { syncFolder } from '../../base/platform.js'
 import type { RawBatchOperation, RawDb } from '../types.js'
-import { BatchMemory } from './batch-memory.js'
+import { BatchMemory, type Database } from './batch-memory.js'
 import { asDiskError, guarded } from './disk-errors.js'
 import { TableVerifier } from './table-verifier.js'
 
-type Database = Level<Uint8Array, Uint8Array>
 type Range = Parameters<RawDb['iterate']>[0]
 
 /** How many bytes an iterator fetches ahead in one go. */

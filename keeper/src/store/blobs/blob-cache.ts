@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
+import { asBuffer } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { unpooled } from '../../base/shared-bytes.js'
-import { asBuffer } from '../pages/page.js'
 
 /** The limit on weak references to large blobs. */
 const REMEMBERED_MAX = 64

@@ -5,7 +5,7 @@
  */
 
 import { createHash, type Hash } from 'node:crypto'
-import { ByteReader, ByteWriter } from '../../base/codec.js'
+import { asBuffer, ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { numberBytes, prefixEnd } from '../keys/kv-codec.js'
@@ -31,7 +31,7 @@ const EMPTY = Buffer.alloc(0)
 const HASH_BYTES = 32
 const isHash = (hash: string): boolean => /^[0-9a-f]{64}$/.test(hash)
 const hashBytes = (hash: string): Buffer => Buffer.from(hash, 'hex')
-const hexOf = (key: Uint8Array): string => Buffer.from(key.buffer, key.byteOffset, key.length).toString('hex')
+const hexOf = (key: Uint8Array): string => asBuffer(key).toString('hex')
 const distinct = (keys: readonly Buffer[]): Iterable<Buffer> => new Map(keys.map((key) => [hexOf(key), key])).values()
 const chunkKey = (hash: Uint8Array, chunk: number): Buffer => Buffer.concat([hash, numberBytes(chunk)])
 

@@ -10,7 +10,7 @@
  * A version has "ended" once it is replaced or deleted.
  */
 
-import { ByteReader, type ByteWriter } from '../../base/codec.js'
+import { asBuffer, ByteReader, type ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { readList } from '../commands/codec-helpers.js'
 import { numberBytes, readNumber, writeNumber } from '../keys/kv-codec.js'
@@ -77,7 +77,7 @@ export const pointerBound = (keyspace: Keyspace, key: Uint8Array | undefined): B
   key ? Buffer.concat([pointerPrefix(keyspace), escapeKey(key)]) : Buffer.of(POINTER, keyspaceByte(keyspace) + 1)
 
 export function readPointer(pointer: Uint8Array): { key: Buffer; revision: number } {
-  const bytes = Buffer.from(pointer.buffer, pointer.byteOffset, pointer.length)
+  const bytes = asBuffer(pointer)
   const end = bytes.length - 8
   return { key: unescapeKey(bytes.subarray(2, end)), revision: readNumber(bytes, end) }
 }
@@ -111,7 +111,7 @@ export function readChunk(chunk: Uint8Array): Buffer[] {
   const from = new ByteReader(chunk)
   const format = from.byte()
   // A lone record counts as a chunk of one revision.
-  if (format === HISTORY_FORMAT) return [Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length)]
+  if (format === HISTORY_FORMAT) return [asBuffer(chunk)]
   if (format !== CHUNK_FORMAT) throw new KeeperError('E_DATA_VERSION', `history has format ${format}`)
   const records: Buffer[] = []
   while (from.remaining > 0) records.push(from.raw(from.uint32()))

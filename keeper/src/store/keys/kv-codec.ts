@@ -1,5 +1,3 @@
-/** Encodings of key versions and leases in their tables, and of numbers in keys. */
-
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { KeyValue } from '../types.js'
 

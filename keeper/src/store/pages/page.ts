@@ -5,6 +5,7 @@
  * Names in this file call an overflow value "big". A slot is the index of a record in its page.
  */
 
+import { asBuffer } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 
 export const PAGE_FORMAT = 1
@@ -77,9 +78,6 @@ export function keyView(page: Page, slot: number): Buffer {
 
 /** Converts a key to a string that sorts in the same order. Comparing strings is faster than comparing buffers. */
 export const keyText = (key: Uint8Array): string => asBuffer(key).toString('latin1')
-
-export const asBuffer = (bytes: Uint8Array): Buffer =>
-  Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 
 export const recordEnd = (page: Page, slot: number): number =>
   slot + 1 < page.offsets.length ? (page.offsets[slot + 1] as number) : page.used

@@ -1,5 +1,3 @@
-/** Executes the command `tree`, which changes ZooKeeper's znodes and sessions. */
-
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { TxnOutcome } from '../commands/txn.js'

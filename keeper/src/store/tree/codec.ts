@@ -1,5 +1,3 @@
-/** Encodings of znodes in their table, and of the commands on the tree in the log. */
-
 import type { ByteReader, ByteWriter } from '../../base/codec.js'
 import { readCode, readList, unknown } from '../commands/codec-helpers.js'
 import { openAcl } from './acl.js'

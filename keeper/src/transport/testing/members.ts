@@ -31,7 +31,6 @@ export class RecordingReceiver implements PeerReceiver {
   readonly heard: PeerMessage[] = []
   readonly lost: MemberId[] = []
   readonly unreachables: MemberId[] = []
-  displacedWith = ''
   takeSnapshot: (records: AsyncIterable<StateRecord>) => Promise<void> = async () => {}
 
   /** The `commit` value of each message received; −1 for a message that is not a Raft message. */
@@ -53,10 +52,6 @@ export class RecordingReceiver implements PeerReceiver {
 
   unreachable(to: MemberId): void {
     this.unreachables.push(to)
-  }
-
-  displaced({ code }: KeeperError): void {
-    this.displacedWith = code
   }
 }
 

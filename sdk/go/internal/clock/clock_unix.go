@@ -4,7 +4,6 @@ package clock
 
 import "golang.org/x/sys/unix"
 
-// Now reads the clock.
 func Now() Time {
 	var now unix.Timespec
 	// The call fails only for an unknown clock, and every kernel that runs Go has this one.

@@ -58,7 +58,6 @@ type Error struct {
 	cause error
 }
 
-// Error returns the message and the code.
 func (e *Error) Error() string { return e.Message + " (" + e.Code + ")" }
 
 // Is reports whether target is an Error with the same code.
@@ -70,7 +69,6 @@ func (e *Error) Is(target error) bool {
 // Unwrap returns the error behind e, or nil.
 func (e *Error) Unwrap() error { return e.cause }
 
-// New returns an Error with a formatted message.
 func New(code, format string, args ...any) error { return Wrap(nil, code, format, args...) }
 
 // Wrap is New with a cause. The message does not repeat the cause.
@@ -78,7 +76,6 @@ func Wrap(cause error, code, format string, args ...any) error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Retryable: isTransient(code), cause: cause}
 }
 
-// Invalid returns an E_INVALID_ARGUMENT.
 func Invalid(format string, args ...any) error { return New(InvalidArgument, format, args...) }
 
 // Of converts a keeper's status.

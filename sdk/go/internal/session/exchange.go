@@ -205,7 +205,6 @@ func (s *Session) checkFailing(status *pb.Status) error {
 	return nil
 }
 
-// Call describes a call to the keepers.
 type Call struct {
 	// Request gives the request each time that it is sent. The session sets its id.
 	Request func() *pb.Call

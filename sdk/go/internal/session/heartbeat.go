@@ -36,7 +36,6 @@ func (l Lease) SlotEnds(stop time.Duration, keepWhenCutOff bool) clock.Time {
 	return l.Alive()
 }
 
-// Lease returns the lease as it is now.
 func (s *Session) Lease() Lease {
 	s.mu.Lock()
 	defer s.mu.Unlock()

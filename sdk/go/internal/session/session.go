@@ -52,7 +52,6 @@ type Handler interface {
 	Fenced(error)
 }
 
-// Options are the identity of the process and the keepers to attach to.
 type Options struct {
 	*settings.Settings
 	SDK string
@@ -60,7 +59,6 @@ type Options struct {
 	ClusterID, LastEndpoint string
 }
 
-// Status is the state of the connection.
 type Status struct {
 	Live bool
 	// These fields come from the last welcome.
@@ -123,7 +121,6 @@ func New(options Options, handler Handler) *Session {
 	return s
 }
 
-// Start begins to connect.
 func (s *Session) Start() { go s.run() }
 
 // Status returns the state, and a channel that closes when it changes.

@@ -201,7 +201,6 @@ func (s *Settings) endpoints(given Given, env environment) error {
 	return nil
 }
 
-// IsEndpoint reports whether text is host:port.
 func IsEndpoint(text string) bool {
 	host, port, err := net.SplitHostPort(text)
 	number, _ := strconv.ParseUint(port, 10, 32)

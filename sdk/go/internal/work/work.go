@@ -11,7 +11,6 @@ import (
 	"time"
 )
 
-// Panic is the error of user code that panicked.
 type Panic struct {
 	Text  string
 	Stack string
@@ -69,7 +68,6 @@ type Group struct {
 	idle  Signal
 }
 
-// Add changes the count.
 func (g *Group) Add(delta int) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

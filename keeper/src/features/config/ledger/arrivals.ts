@@ -17,7 +17,7 @@ export interface WaitQuery {
   readonly revision: number
   /** Other processes get a row only for a refusal, which may take the change back for all. */
   readonly selector: Readonly<Record<string, string>>
-  /** The revision of the member that asks. One that is behind it cannot tell who is done. */
+  /** The revision of the member that asks. A member that is behind it cannot tell which processes are done. */
   readonly askedAt: number
   /** The member answers when at most `mayLack` pushes are open, or after `holdMs`. */
   readonly mayLack: number

@@ -23,7 +23,7 @@ export interface LostEdits {
   readonly edits: readonly JudgedEdit[]
 }
 
-/** The id under which client and keeper speak of a publish. */
+/** Identifies a publish in the messages between client and keeper. */
 export const idOf = ({ changeSet, wallMs }: PublishedTree): string => changeSet ?? String(wallMs)
 
 export class LostUpdates {

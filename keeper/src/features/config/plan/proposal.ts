@@ -142,7 +142,7 @@ function revivedNames(
   })
 }
 
-/** The live revisions of the configs whose files have come to say what is live. */
+/** The live revisions of the configs whose files were changed to match the live value. */
 function adoptedOf(view: PublishView, names: readonly string[]): Pick<PublishedTree, 'adopted'> {
   const revisions = names.slice(0, limits.adoptedNamesMax).map((name) => [name, view.config(name)?.modRevision ?? 0])
   return revisions.length > 0 ? { adopted: Object.fromEntries(revisions) } : {}

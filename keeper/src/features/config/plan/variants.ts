@@ -1,9 +1,9 @@
 import type { CompiledConfig } from '../../../compiler/types.js'
+import type { Labels } from '../../../model/audience.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 
-type When = Readonly<Record<string, string>>
-type Shape = { readonly overlays: readonly { readonly when: When }[] }
+type Shape = { readonly overlays: readonly { readonly when: Labels }[] }
 
 /**
  * The variants of a new record, with their revisions. A variant keeps its revision if every process that gets it
@@ -28,7 +28,7 @@ export function carryRevisions(
   })
 }
 
-const whenText = (when: When): string => JSON.stringify(Object.entries(when).sort())
+const whenText = (when: Labels): string => JSON.stringify(Object.entries(when).sort())
 
 const sameOverlays = (a: Shape, b: Shape): boolean =>
   a.overlays.length === b.overlays.length &&
@@ -54,7 +54,7 @@ function someProcessGetsBoth(a: Shape, chosenA: readonly number[], b: Shape, cho
   return matchesExactly(a, chosenA, labels) && matchesExactly(b, chosenB, labels)
 }
 
-const matchesExactly = (shape: Shape, chosen: readonly number[], labels: When): boolean =>
+const matchesExactly = (shape: Shape, chosen: readonly number[], labels: Labels): boolean =>
   shape.overlays.every(
     (overlay, at) =>
       chosen.includes(at) ===

@@ -22,7 +22,6 @@ export interface DeltaJobsOptions {
   blob(hash: string): Uint8Array | undefined
   /** Length of the canonical JSON of a hash; 0 if the store has no such blob. */
   blobBytes(hash: string): number
-  /** Called when deltas that `from` had to defer are ready. */
   onReady(): void
 }
 

@@ -9,7 +9,7 @@
  * are looked up by a rolling hash, as rsync does. Every match is extended to both sides.
  */
 
-import { ByteWriter } from '../../../base/codec.js'
+import { asBuffer, ByteWriter } from '../../../base/codec.js'
 import type { BlobPiece } from '../../../store/types.js'
 
 /** Longer than a line of most lists, because a shorter block would match in every line. */
@@ -105,7 +105,7 @@ function bytesOf({ bytesOf }: SplitValue, pieces: readonly BlobPiece[]): Buffer 
   const parts = pieces.map(bytesOf)
   if (!parts.every((part) => part !== undefined)) return undefined
   const [only] = parts
-  return parts.length === 1 && only ? Buffer.from(only.buffer, only.byteOffset, only.length) : Buffer.concat(parts)
+  return parts.length === 1 && only ? asBuffer(only) : Buffer.concat(parts)
 }
 
 interface Span {

@@ -21,7 +21,6 @@ export interface ConfigPushOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly limits?: Partial<SessionLimits>
-  /** Called for each config that a process reports as refused or failed. */
   readonly onRefused?: (row: LedgerEntry, namespace: string) => void
   /** The keys that decrypt secrets. Without them, values with secrets are not sent. */
   readonly sealingKeys?: SealingKeys

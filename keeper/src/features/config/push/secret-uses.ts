@@ -1,6 +1,6 @@
 /** Tracks which processes could receive which secrets, and when. It reads the history, so all members agree. */
 
-import { decodeText } from '../../../base/codec.js'
+import { asBuffer, decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { hashFor, type Labels } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
@@ -46,7 +46,7 @@ const shapeOf = (record: ConfigRecord): string =>
   ])
 
 const contains = (bytes: Uint8Array | undefined, text: string): boolean =>
-  bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(text)
+  bytes !== undefined && asBuffer(bytes).includes(text)
 
 export class SecretUses {
   readonly #store: StoreReader

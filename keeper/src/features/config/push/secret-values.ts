@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { shortSecretsOf } from '@keeper/agent/mask'
 import { exactJson, parseExact } from '@keeper/proto/wire'
-import { decodeText, encodeText } from '../../../base/codec.js'
+import { asBuffer, decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { Sealed, SealingKeys } from '../../../base/sealing.js'
 import { secretsOf } from '../../../compiler/refs/placeholders.js'
@@ -52,7 +52,7 @@ export class SecretValues {
    */
   fill(namespace: string, blobHash: string, awaited?: string): Filled | undefined {
     const blob = this.#store.blob(blobHash)
-    if (!blob || !Buffer.from(blob.buffer, blob.byteOffset, blob.length).includes(secretMark)) return undefined
+    if (!blob || !asBuffer(blob).includes(secretMark)) return undefined
     const value: Json = parseExact(decodeText(blob))
     const names = secretsOf([value]).map(({ name }) => name)
     if (names.length === 0) return undefined

@@ -18,7 +18,6 @@ type Source = NonNullable<PushTarget['source']>
 const TIME_SHARE = 4
 
 export class Spellings {
-  /** Called when a spelling that `of` lacked is ready. */
   onReady: () => void = () => {}
   readonly #store: Pick<StoreReader, 'blob'>
   readonly #clock: Clock

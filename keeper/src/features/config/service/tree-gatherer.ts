@@ -10,7 +10,7 @@ interface TreeMessage<Header> extends Pick<ApplyRequest__Output, 'file' | 'probl
   readonly parts?: ApplyRequest__Output['parts']
 }
 
-/** Where the parts of a request are looked up, and who is told of the lacking ones. */
+/** Looks up the parts of a request, and reports the missing ones to the client. */
 interface PartsExchange {
   readonly parts: KnownParts
   readonly principal: string

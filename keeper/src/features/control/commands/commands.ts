@@ -13,7 +13,6 @@ import { CommandDelivery } from './delivery.js'
 import type { Answers, DeliveredCommand, ProcessProgress } from './messages.js'
 import { CommandRunner } from './runner.js'
 
-/** The components that run commands, wired together. */
 export interface Commands {
   readonly delivery: CommandDelivery
   readonly controllers: readonly Controller[]

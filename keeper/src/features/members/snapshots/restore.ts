@@ -103,7 +103,6 @@ export async function restoreSnapshot({
   return { clusterId, storeEpoch, header, ...revived }
 }
 
-/** The state of a surviving member's data folder. */
 export interface Remains {
   readonly identity: MemberIdentity
   readonly condition: string

@@ -316,10 +316,6 @@ export class SessionCall extends Stream<ServerFrame__Output> {
     this.#call.write(clientFrame.encode(frame))
   }
 
-  writeRaw(bytes: Buffer): void {
-    this.#call.write(bytes)
-  }
-
   end(): void {
     this.#call.end()
   }

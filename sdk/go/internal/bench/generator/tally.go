@@ -29,7 +29,6 @@ type Tally struct {
 	endpoints []func() string
 }
 
-// Now is the time in the unit of a report.
 func Now() int64 { return time.Now().UnixMilli() }
 
 // Change edits the counts under their lock.
