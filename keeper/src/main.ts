@@ -12,7 +12,7 @@ import { type Clock, delay, systemClock } from './base/clock.js'
 import { ClusterClock } from './base/cluster-clock.js'
 import { previousRelease } from './base/cluster-versions.js'
 import { Timings } from './base/durations.js'
-import { KeeperError } from './base/errors.js'
+import { invalidArgument, KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { systemRandom } from './base/random.js'
 import { requireGuarded } from './features/access/exposure.js'
@@ -265,8 +265,7 @@ function timing(options: KeeperOptions) {
   const { heartbeatIntervalMs, electionTimeoutMs } = raftIntervals(options)
   const electionTimeoutTicks = Math.round(electionTimeoutMs / heartbeatIntervalMs)
   if (!(heartbeatIntervalMs >= 10 && electionTimeoutTicks >= 5))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       `an election timeout of ${electionTimeoutMs} ms needs a heartbeat of at least 10 ms, and at most a fifth of the timeout`,
     )
   return { tickMs: heartbeatIntervalMs, electionTimeoutTicks }

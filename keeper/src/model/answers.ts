@@ -1,6 +1,6 @@
 /** Reads the stored results that make retried requests idempotent. */
 
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import type { StoreReader } from '../store/types.js'
 import { readRecord } from './read.js'
 import type { ClientRequest } from './records/request.js'
@@ -24,7 +24,7 @@ export function answerOf<Answer>(
   if (!found) return undefined
   const { method, answer, refused } = found.record
   if (method !== request.method)
-    throw new KeeperError('E_INVALID_ARGUMENT', `request id ${request.id} was used for ${method}: choose a new one`)
+    throw invalidArgument(`request id ${request.id} was used for ${method}: choose a new one`)
   if (refused) throw new KeeperError(refused.code, refused.message, refused.details)
   return { answer: answer as Answer, revision: found.modRevision }
 }

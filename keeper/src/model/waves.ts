@@ -1,7 +1,7 @@
 /** A change in waves goes to several keeper clusters in turn. Its client chooses one id for all its change sets. */
 
 import type { Wave__Output } from '@keeper/proto'
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { newestChangeSets } from './history.js'
@@ -36,7 +36,7 @@ export interface Wave {
 /** Throws E_INVALID_ARGUMENT. */
 export function checkedWaveId(id: string): string {
   if (isWaveId(id)) return id
-  throw new KeeperError('E_INVALID_ARGUMENT', 'the id of a change in waves is 12 hex digits, a dash and a number')
+  throw invalidArgument('the id of a change in waves is 12 hex digits, a dash and a number')
 }
 
 /** The field `wave` of a request. Throws E_INVALID_ARGUMENT. */

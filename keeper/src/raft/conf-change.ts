@@ -1,4 +1,4 @@
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { Inflights } from './inflights.js'
 import { Progress } from './progress.js'
 import type { ConfChange, ConfChangeSingle, ConfState, MemberId } from './types.js'
@@ -19,7 +19,7 @@ export interface JoiningOptions {
 
 export const isJoint = (config: ConfState): boolean => config.votersOutgoing.length > 0
 
-const refuse = (reason: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', reason)
+const refuse = (reason: string): KeeperError => invalidArgument(reason)
 
 /**
  * Returns the membership after a change. An empty change leaves the joint configuration. A change with several parts,

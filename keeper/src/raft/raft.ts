@@ -1,4 +1,4 @@
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { type JoiningOptions, restoreMembership } from './conf-change.js'
 import { Inflights } from './inflights.js'
 import { RaftLog } from './log.js'
@@ -206,5 +206,5 @@ function validate(config: RaftConfig): void {
     [config.committedBytesPerReadyMax < 1, 'committedBytesPerReadyMax must be at least 1'],
     [config.leaseReads && !config.checkQuorum, 'leaseReads need checkQuorum'],
   ]
-  for (const [wrong, reason] of faults) if (wrong) throw new KeeperError('E_INVALID_ARGUMENT', `raft: ${reason}`)
+  for (const [wrong, reason] of faults) if (wrong) throw invalidArgument(`raft: ${reason}`)
 }

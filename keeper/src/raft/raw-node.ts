@@ -1,4 +1,4 @@
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { encodeConfChange } from './conf-change-codec.js'
 import { applyConfChange } from './membership.js'
 import { type DraftMessage, isLocalThread, isLocalType, isResponseType, needsNoDisk, newMessage } from './message.js'
@@ -131,7 +131,7 @@ export class RawNode {
    * Returns 'dropped' without a leader. An accepted request may still be lost with the leader.
    */
   readIndex(context: Uint8Array): StepOutcome {
-    if (context.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'a read index needs a context')
+    if (context.length === 0) throw invalidArgument('a read index needs a context')
     const message = newMessage('MsgReadIndex')
     message.entries = [{ term: 0, index: 0, type: 'normal', data: context }]
     return step(this.#raft, message)

@@ -1,4 +1,4 @@
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { examine, type Stores } from './findings.js'
 import { emptyMark, MarkWriter } from './marks.js'
 import { OpenDisk } from './open-disk.js'
@@ -87,7 +87,7 @@ async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions)
   if (!(await isNew(raw))) throw sideFileMissing()
   if (!create) throw new KeeperError('E_NOT_FOUND', 'no member has ever used this data folder')
   const { clusterId, memberId, memberName, storeEpoch = 1 } = identity
-  if (!clusterId) throw new KeeperError('E_INVALID_ARGUMENT', 'a new data folder needs a cluster id')
+  if (!clusterId) throw invalidArgument('a new data folder needs a cluster id')
   await new MarkWriter(raw, emptyMark, 1).update({})
   await log.make(1, log.segmentBytes.min)
   const reason = condition === 'recovering' ? { reason: 'lost-disk' } : {}

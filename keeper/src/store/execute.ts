@@ -1,7 +1,7 @@
 /** One executor per kind of command. Each may throw a KeeperError midway, and the caller then rolls back. */
 
 import { sinceVersion } from '../base/cluster-versions.js'
-import { KeeperError } from '../base/errors.js'
+import { invalidArgument, type KeeperError } from '../base/errors.js'
 import { deleteStep, SteppedBudget } from './commands/stepped-deletes.js'
 import { executeTxn, type TxnOutcome } from './commands/txn.js'
 import { TxnBudget } from './commands/txn-budget.js'
@@ -68,7 +68,7 @@ const executors: Executors = {
   blobPut: (body, state) => {
     if (state.blobs.put(body)) return done
     // On a hash mismatch `put` has dropped the chunks. Throwing would roll that back, so the error is returned.
-    return { ...done, refused: new KeeperError('E_INVALID_ARGUMENT', `the chunks' SHA-256 is not ${body.hash}`) }
+    return { ...done, refused: invalidArgument(`the chunks' SHA-256 is not ${body.hash}`) }
   },
   blobCompose: (body, state) => {
     state.blobs.compose(body)
@@ -86,7 +86,7 @@ const executors: Executors = {
   },
   clusterVersion: ({ version }, state) => {
     if (version < state.clusterVersion)
-      throw new KeeperError('E_INVALID_ARGUMENT', `cluster version ${version} is below ${state.clusterVersion}`)
+      throw invalidArgument(`cluster version ${version} is below ${state.clusterVersion}`)
     state.clusterVersion = version
     return done
   },

@@ -3,7 +3,7 @@
  */
 
 import { sinceVersion } from '../base/cluster-versions.js'
-import { asKeeperError, type ErrorCode, KeeperError } from '../base/errors.js'
+import { asKeeperError, type ErrorCode, invalidArgument, KeeperError } from '../base/errors.js'
 import { decodeBatch, decodeCommand } from './commands/command-codec.js'
 import { hasMore } from './commands/stepped-deletes.js'
 import { type CommandOutcome, type EntryContext, execute, isMutating, keyspaceOf } from './execute.js'
@@ -351,8 +351,7 @@ function decodeInner(bytes: Uint8Array): Command {
     if (error.code === 'E_HALTED') throw error
     throw new KeeperError('E_INVALID_ARGUMENT', 'the blob holds no command', {}, { cause: thrown })
   }
-  if (command.body.kind === 'blobExecute')
-    throw new KeeperError('E_INVALID_ARGUMENT', 'a blob cannot execute another blob')
+  if (command.body.kind === 'blobExecute') throw invalidArgument('a blob cannot execute another blob')
   return command
 }
 

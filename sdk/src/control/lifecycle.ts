@@ -1,4 +1,5 @@
 import { type Assignment__Output, toSafe } from '@keeper/proto/wire'
+import { invalidArgument } from '../arguments.js'
 import { cutReason, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -111,8 +112,7 @@ export class Lifecycle {
   /** Throws E_INVALID_ARGUMENT when it was called before. */
   run(callbacks: Callbacks, needsSlot: boolean): void {
     const state = this.#state
-    if (callbacksOf(state))
-      throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: call it only once')
+    if (callbacksOf(state)) throw invalidArgument('run was called before: call it only once')
     this.#desired.needsSlot = needsSlot
     if (state.name === 'resumed') this.#becomeActive({ callbacks, activation: state.activation })
     else this.#becomeStandby(callbacks)

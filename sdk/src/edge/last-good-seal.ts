@@ -1,6 +1,7 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { stat } from 'node:fs/promises'
 import { readCredentialFile } from '@keeper/proto/wire'
+import { invalidArgument } from '../arguments.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { platform } from './platform.js'
 
@@ -17,7 +18,7 @@ export type LastGoodKey = Uint8Array
 export function parseLastGoodKey(text: string, source: string): LastGoodKey {
   const key = Buffer.from(text.trim(), 'base64')
   if (key.length === keyBytes) return key
-  throw new KeeperClientError('E_INVALID_ARGUMENT', `${source}: expected the base64 of ${keyBytes} random bytes`)
+  throw invalidArgument(`${source}: expected the base64 of ${keyBytes} random bytes`)
 }
 
 /** Reads the key from a file that only its owner may read. Throws E_INVALID_ARGUMENT. */
@@ -25,8 +26,7 @@ export async function readLastGoodKey(file: string): Promise<LastGoodKey> {
   let text: string
   try {
     const { mode } = await stat(file)
-    if ((mode & 0o077) !== 0 && platform.hasFileModes)
-      throw new KeeperClientError('E_INVALID_ARGUMENT', `others can read it: chmod 600 ${file}`)
+    if ((mode & 0o077) !== 0 && platform.hasFileModes) throw invalidArgument(`others can read it: chmod 600 ${file}`)
     text = readCredentialFile(file).toString()
   } catch (cause) {
     const why = `cannot take the key of last good values from ${file}: ${messageOf(cause)}`

@@ -1,6 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { Profile } from '@keeper/proto/wire'
-import { KeeperError } from '../errors.js'
+import { invalidArgument, type KeeperError } from '../errors.js'
 import { limits } from '../limits.js'
 import { Functions } from './identity.js'
 import { isGo } from './ranking.js'
@@ -36,8 +36,7 @@ export const withSampledCpu = (profile: Profile): Profile => ({
   cpuMs: profile.stacks.reduce((sum, [, us]) => sum + us, 0) / 1_000,
 })
 
-export const malformed = (): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', 'the profile is malformed or too large')
+export const malformed = (): KeeperError => invalidArgument('the profile is malformed or too large')
 
 const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 0
 

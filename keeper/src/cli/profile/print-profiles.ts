@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { pprofOf } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { ExitCode, invalidArgument } from '../../base/errors.js'
 import { type AddedProfile, addProfiles } from '../../base/profile/profile.js'
 import { isOfNode } from '../../base/profile/ranking.js'
 import { instanceOf } from '../../model/process.js'
@@ -36,7 +36,7 @@ export async function printProfiles(
   if (out === undefined) return ExitCode.done
   const content = /\.html?$/i.test(out) ? flameGraph(all, title) : (fetched.pprof() ?? pprofOf(all))
   await writeFile(out, content).catch((error: Error) => {
-    throw new KeeperError('E_INVALID_ARGUMENT', `--out: ${error.message}`)
+    throw invalidArgument(`--out: ${error.message}`)
   })
   if (!output.json) output.line(`wrote ${out}`)
   return ExitCode.done

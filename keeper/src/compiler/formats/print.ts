@@ -1,7 +1,7 @@
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import type { ScalarTag } from 'yaml'
 import { decodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { PrintPart } from '../../model/bridge.js'
 import { child, isArray, isObject, type Json, at as valueAt } from '../text/json.js'
@@ -93,7 +93,7 @@ export const cannotHold = (
   format: string,
   what: string,
   advice = 'change the config, give it the format text, or write JSON or YAML',
-): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `${format} cannot hold ${what}: ${advice}`)
+): KeeperError => invalidArgument(`${format} cannot hold ${what}: ${advice}`)
 
 function objectFor(format: string, value: Json): Record<string, Json> {
   if (isObject(value)) return value as Record<string, Json>

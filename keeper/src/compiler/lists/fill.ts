@@ -4,7 +4,7 @@ import type { FilledList } from '@keeper/agent'
 import type { Instance } from '@keeper/sdk'
 import type Mustache from 'mustache'
 import type { TemplateSpans } from 'mustache'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { plainAddress } from '../../model/presence.js'
 import { mustache } from '../text/libraries.js'
@@ -70,7 +70,7 @@ function listable(list: InstanceList, source: ListSource): ListedInstance[] {
   const listed = list.isInverted ? [] : fitting.map(({ name }) => name)
   source.leftOut({ role: list.role, selector, listed, unfit, missed, warnings })
   // The template is then the likelier cause, and an empty list would be an outage.
-  if (fitsNone) throw new KeeperError('E_INVALID_ARGUMENT', `no instance of ${list.role} fits its list: ${faults[0]}`)
+  if (fitsNone) throw invalidArgument(`no instance of ${list.role} fits its list: ${faults[0]}`)
   return fitting
 }
 

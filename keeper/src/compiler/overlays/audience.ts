@@ -1,4 +1,4 @@
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { allowed, nobody } from '../../model/audience.js'
 import type { Selector } from '../../model/records/config.js'
 
@@ -40,5 +40,5 @@ export function audienceText({ labels, nobody: isNobody }: Selector): string {
 export function hereLabels(labels: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const own = ['cluster', 'role', 'instance'].filter((label) => Object.hasOwn(labels, label))
   if (own.length === 0) return labels
-  throw new KeeperError('E_INVALID_ARGUMENT', `label: ${own.join(', ')} is each process' own, not all processes'`)
+  throw invalidArgument(`label: ${own.join(', ')} is each process' own, not all processes'`)
 }

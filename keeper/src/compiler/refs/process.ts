@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import type { ProcessValues } from '@keeper/agent'
 import { exactJson, parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import type { Json } from '../text/json.js'
 import { type ProcessRef, placeholdersIn } from './placeholders.js'
 
@@ -53,7 +53,7 @@ export function withProcessValues(text: string, values: ProcessValues, lacks: La
     const [found, lack] =
       key === 'data' || key === 'address' ? [values[key], lacks[key]] : [values.port(port), lacks.port(port)]
     if (found !== undefined) return found
-    throw new KeeperError('E_INVALID_ARGUMENT', `${text}: ${lack}`)
+    throw invalidArgument(`${text}: ${lack}`)
   }
   const refs = placeholdersIn(text).filter((one) => one.kind === 'process')
   // A placeholder that is the whole string keeps the type of its value, so a port stays a number.

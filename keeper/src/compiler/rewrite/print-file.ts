@@ -1,5 +1,5 @@
 import { encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import type { Format } from '../formats/parse.js'
 import { printValue, printVariablesAsNamed } from '../formats/print.js'
 import { printCsv } from '../formats/print-csv.js'
@@ -61,7 +61,7 @@ export function printFile(
     return printValue(format, format === 'properties' || format === 'env' ? withFloats(value, syntax, pointer) : value)
   }
   const { format, spelling, slots, refusal } = syntax
-  if (refusal !== undefined) throw new KeeperError('E_INVALID_ARGUMENT', refusal)
+  if (refusal !== undefined) throw invalidArgument(refusal)
   if (spelling === undefined) return (sourcePrinters[format] as SourcePrinter).print(value)
   if (format === 'csv') return printCsv(value, pointer === '' ? spelling : undefined)
   if (pointer !== '') return printPart({ format, text: sourceText(encodeText(spelling)) }, pointer, value)

@@ -1,6 +1,6 @@
 /** The typed handles of the Go SDK: `var Room = keeper.Config[PushRoom]("push/room")`. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { type NameFor, pascal } from './go-schema.js'
 
 /** The module that sdk/go/go.mod declares. */
@@ -40,8 +40,7 @@ const longName = ({ typeName }: GoConfig): string => `${typeName}Config`
 /** The import of the SDK under the name `keeper`. Throws E_INVALID_ARGUMENT when `module` is no module path. */
 export function sdkImport(module: string): string {
   if (!/^\w[\w.~-]*(?:\/[\w~-][\w.~-]*)*$/.test(module))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       `${JSON.stringify(module)} is not a Go module path: give --sdk-module the path in the SDK's go.mod, such as ${goSdkModule}`,
     )
   return module.endsWith('/keeper') ? `"${module}"` : `keeper "${module}"`

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import type { RenderedText } from '@keeper/agent'
 import { encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { threadFile } from '../../base/thread-file.js'
 import type { Syntax } from '../formats/syntax.js'
@@ -38,6 +38,6 @@ export async function printed(job: PrintJob): Promise<RenderedText> {
     resourceLimits: { maxOldGenerationSizeMb: limits.spellingHeapMegabytes },
   })
   const [answer] = (await once(worker, 'message')) as [PrintAnswer]
-  if ('refusal' in answer) throw new KeeperError('E_INVALID_ARGUMENT', answer.refusal)
+  if ('refusal' in answer) throw invalidArgument(answer.refusal)
   return answer
 }

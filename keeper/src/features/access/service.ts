@@ -1,5 +1,5 @@
 import type { AccessHandlers, AccessVerdict, CheckAccessRequest__Output, TokenView } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Grants } from '../../model/grants.js'
 import { needed } from '../../model/needed-permission.js'
@@ -45,10 +45,9 @@ function accessAnswer(
   { who, action, name }: CheckAccessRequest__Output,
 ): AccessVerdict {
   const permission = permissions.find((one) => one === action)
-  if (!permission) throw new KeeperError('E_INVALID_ARGUMENT', `action: expected one of ${permissions.join(', ')}`)
+  if (!permission) throw invalidArgument(`action: expected one of ${permissions.join(', ')}`)
   if (!/^(?:token|cert|role):./.test(who) && !isPortPrincipal(who))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       'who: expected token:NAME, cert:NAME, role:CLUSTER/ROLE, digest:USER:HASH, sasl:USER, ip:ADDRESS or anonymous',
     )
   if (!gate.isEnforced) return { allowed: true, reason: 'there is no access file: every client may do everything' }

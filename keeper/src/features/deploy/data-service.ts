@@ -2,7 +2,7 @@
 
 import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { type Tx, transact } from '../../runtime/transact.js'
@@ -74,8 +74,7 @@ export function listData(platform: Deploying, after: string, rights: Rights): Da
  */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
   const { member, questions } = context
-  if (!['move', 'delete'].includes(given.action))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected move or delete')
+  if (!['move', 'delete'].includes(given.action)) throw invalidArgument('action: expected move or delete')
   const request = {
     ...given,
     author: given.author || caller.principal,
@@ -109,14 +108,13 @@ function foldersNamed(all: readonly Folder[], name: string, rights: Rights): [Fo
   const [first, ...others] = own.length > 0 ? own : named.filter(({ path }) => rights.may('read', path))
   if (!first) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder: \`keeper data list\` shows all`)
   const other = others.find(({ path }) => path !== first.path)
-  if (other) throw new KeeperError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${first.path} or ${other.path}`)
+  if (other) throw invalidArgument(`${name} is ambiguous: say ${first.path} or ${other.path}`)
   return [first, ...others]
 }
 
 function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], { name, host }: Request): Folder {
   const hosts = briefList(folders.map((one) => one.host))
-  if (host === '' && folders.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${name} has data on ${hosts}: name one with --host`)
+  if (host === '' && folders.length > 1) throw invalidArgument(`${name} has data on ${hosts}: name one with --host`)
   const folder = folders.find((one) => host === '' || one.host === host)
   if (!folder) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder on ${host}, only on ${hosts}`)
   const { placement } = instanceAt(fleet, folder.path) ?? {}
@@ -137,7 +135,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   const instance = instanceOf(path)
   const { empty, dryRun } = request
   if (request.host === '' && !empty)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'give --to HOST for a folder that you have copied there, or --empty')
+    throw invalidArgument('give --to HOST for a folder that you have copied there, or --empty')
   const [before, placement] = [tx.get('pin', path), tx.get('placement', path)]
   const folderHosts = hostsWithFolder(fleet, path)
   const host = request.host || emptyHostFor(fleet, path, folderHosts)

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Report } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { heldSlotOf, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -229,8 +229,7 @@ export async function drain(
     if (await transact(actor, bySystem, isDrained)) return
 }
 
-const invalid = (): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', 'the report of the agent is malformed or too large')
+const invalid = (): KeeperError => invalidArgument('the report of the agent is malformed or too large')
 
 const isSmall = (items: readonly object[]): boolean =>
   items.length <= limits.reportsPerCallMax &&

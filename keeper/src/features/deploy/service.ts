@@ -233,7 +233,7 @@ function changeHost(
   if (!host) throw new KeeperError('E_NOT_FOUND', `there is no host ${name}: \`keeper host list\` shows them`)
   if (action === 'drain') tx.set('host', name, { ...host, drained: { author, reason, wallMs: tx.wallMs } })
   else if (action === 'resume') tx.set('host', name, { ...host, drained: undefined })
-  else if (action !== 'forget') throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected drain, resume or forget')
+  else if (action !== 'forget') throw invalidArgument('action: expected drain, resume or forget')
   else if (host.state === 'up')
     throw new KeeperError('E_CONFLICT', `host ${name} still answers: drain it and stop its agent first`)
   else for (const kind of ['host', 'fetched', 'ability'] as const) tx.set(kind, name, undefined)

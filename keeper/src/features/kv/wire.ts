@@ -10,7 +10,7 @@ import type {
   KeyValue as WireKeyValue,
   OperationResult as WireOperationResult,
 } from '@keeper/proto'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { batchesBySize } from '../../base/lists.js'
 import { id64, uint } from '../../session/grpc/calls.js'
@@ -60,8 +60,7 @@ function compareFromWire(wire: Compare__Output): Compare {
   return { target, key, comparison, operand: uint('number', wire.number) }
 }
 
-const unknownEnum = (what: string, value: unknown): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `no such ${what}: ${String(value)}`)
+const unknownEnum = (what: string, value: unknown): KeeperError => invalidArgument(`no such ${what}: ${String(value)}`)
 
 function operationFromWire(wire: Operation__Output): Operation {
   if (wire.put) {
@@ -73,7 +72,7 @@ function operationFromWire(wire: Operation__Output): Operation {
     return { kind: 'delete', key: wire.delete.key, ...endOf(wire.delete.rangeEnd), prevKv: wire.delete.prevKv }
   }
   if (wire.range) return { kind: 'range', range: rangeFromWire(wire.range) }
-  throw new KeeperError('E_INVALID_ARGUMENT', 'an operation is neither put, delete nor range')
+  throw invalidArgument('an operation is neither put, delete nor range')
 }
 
 /** Converts a key-value for the wire. It copies the value, because the store returns a view of reused memory. */

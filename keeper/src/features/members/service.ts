@@ -1,6 +1,6 @@
 import type { MembersHandlers } from '@keeper/proto'
 import { parseHostPort } from '../../base/address.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Platform } from '../feature.js'
@@ -63,8 +63,5 @@ function checkName(name: string): void {
 
 function checkPeer(peer: string): void {
   if (parseHostPort(peer).port === 0)
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `peer address ${peer}: expected the port that the member will listen on`,
-    )
+    throw invalidArgument(`peer address ${peer}: expected the port that the member will listen on`)
 }

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { type HostPort, hostPortOf, isAnyAddress } from '../../base/address.js'
 import { type Clock, delay } from '../../base/clock.js'
 import { CLUSTER_VERSION } from '../../base/cluster-versions.js'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { Random } from '../../base/random.js'
@@ -127,7 +127,7 @@ async function findOthers(
 ): Promise<Formed | undefined> {
   if (initialCluster.length === 0) return undefined
   if (!initialCluster.some((founder) => founder.name === name))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster does not name ${name}, this member`)
+    throw invalidArgument(`--initial-cluster does not name ${name}, this member`)
   if (initialCluster.length === 1) return undefined
   const planned = initialCluster.map((founder) => ({ ...founder, id: idOfName(founder.name) }))
   const timeoutMs = dialTimeoutMs(electionTimeoutMs)

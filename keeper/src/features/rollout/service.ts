@@ -6,7 +6,7 @@ import type {
   RolloutView,
 } from '@keeper/proto'
 import { delay } from '../../base/clock.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
 import type { RoleRollout } from '../../model/records/rollout.js'
@@ -179,9 +179,9 @@ export async function liftBrakes(context: ServiceContext, author: string, reason
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
   const { target, paused, reason } = request
   const by = { author: request.author || caller.principal, reason, wallMs: context.clock.wall() }
-  if (target === '') throw new KeeperError('E_INVALID_ARGUMENT', 'name a role (push/room) or a revision (r51)')
+  if (target === '') throw invalidArgument('name a role (push/room) or a revision (r51)')
   if (Buffer.byteLength(by.author + reason) > limits.reasonBytesMax)
-    throw new KeeperError('E_INVALID_ARGUMENT', `author and reason are longer than ${limits.reasonBytesMax} bytes`)
+    throw invalidArgument(`author and reason are longer than ${limits.reasonBytesMax} bytes`)
   const progress = await context.progress()
   await transact(context, caller, (tx) => {
     const found = matching(tx.store, request).find(({ rollout }) => !rollout.record.ended)

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import type { Sealed, SealingKeys } from '../../base/sealing.js'
@@ -272,10 +272,9 @@ function checkName(name: string): void {
 }
 
 function checkValue(value: Uint8Array): string {
-  if (value.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'the secret is empty')
+  if (value.length === 0) throw invalidArgument('the secret is empty')
   if (value.length > limits.secretBytesMax)
     throw new KeeperError('E_TOO_LARGE', `a secret has at most ${limits.secretBytesMax} bytes, not ${value.length}`)
-  if (!isUtf8(value))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the secret is not UTF-8: encode it, for example in base64')
+  if (!isUtf8(value)) throw invalidArgument('the secret is not UTF-8: encode it, for example in base64')
   return decodeText(value)
 }

@@ -1,4 +1,4 @@
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument } from '../../base/errors.js'
 import { inAudience } from '../../model/audience.js'
 import { instanceOf, readJoinedLabels, roleOf } from '../../model/process.js'
 import { readConfigs, readPaths, readRecord } from '../../model/read.js'
@@ -27,10 +27,7 @@ export function processFilter(
   { process, configs: live }: { readonly process: string; readonly configs: readonly string[] },
 ): EntryFilter {
   if (process.includes('='))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `process: expected room-7, push/room/room-7 or push/room, got "${process}"`,
-    )
+    throw invalidArgument(`process: expected room-7, push/room/room-7 or push/room, got "${process}"`)
   const { path, labels } = parseSelector(process)
   const role = path && roleOf(path)
   const isSelected = (one: string): boolean =>

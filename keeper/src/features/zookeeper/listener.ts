@@ -3,7 +3,7 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls'
 import { isLoopback } from '@keeper/proto/wire'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { type Certificates, isTlsError, serverTls } from '../../base/tls.js'
 import type { ZooKeeperOptions } from './types.js'
@@ -17,10 +17,9 @@ export function checkPortTls(
   tls: Certificates | undefined,
   insecure: boolean,
 ): void {
-  if (tlsMode === 'on' && !tls)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--zookeeper-tls on needs --cert-file and --key-file')
+  if (tlsMode === 'on' && !tls) throw invalidArgument('--zookeeper-tls on needs --cert-file and --key-file')
   if (tlsMode === 'mutual' && !tls?.mutual)
-    throw new KeeperError('E_INVALID_ARGUMENT', '--zookeeper-tls mutual needs --cert-file and --client-cert-auth')
+    throw invalidArgument('--zookeeper-tls mutual needs --cert-file and --client-cert-auth')
   if (tls || tlsMode === 'off' || insecure || isLoopback(host)) return
   const message = `--listen-zookeeper: ${host} is not loopback; give --cert-file, or --zookeeper-tls off for a plain port`
   throw new KeeperError('E_INSECURE_LISTEN', message, { host })

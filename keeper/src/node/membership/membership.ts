@@ -1,5 +1,5 @@
 import type { Clock, MonotonicMs } from '../../base/clock.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import { type ConfChange, type MemberId, NONE } from '../../raft/types.js'
 import type { AppliedEntry } from '../../store/types.js'
@@ -204,7 +204,7 @@ export class Membership {
   #assertCanLead(id: MemberId): void {
     const entry = this.list().find((one) => one.id === id)
     if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is not in this cluster`)
-    if (!entry.voter) throw new KeeperError('E_INVALID_ARGUMENT', `member ${id} is a learner: it cannot lead`)
+    if (!entry.voter) throw invalidArgument(`member ${id} is a learner: it cannot lead`)
     if (!entry.active) throw new KeeperError('E_UNAVAILABLE', `member ${id} has not answered recently`)
   }
 }

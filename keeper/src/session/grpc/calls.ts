@@ -13,7 +13,7 @@ import {
 } from '@grpc/grpc-js'
 import { toBigInt, toSafe } from '@keeper/proto'
 import { type Timings, timed } from '../../base/durations.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { Shares } from '../../base/shares.js'
@@ -191,10 +191,7 @@ export function callerOf(rights: Rights, path: string, id: string | undefined, s
   const caller = { principal, rights, operation: operationOf(path), signal }
   if (id === undefined) return caller
   if (!requestIdPattern.test(id))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
-      `${REQUEST_ID}: expected 8 to 128 letters, digits, "_", "-", "." or ":"`,
-    )
+    throw invalidArgument(`${REQUEST_ID}: expected 8 to 128 letters, digits, "_", "-", "." or ":"`)
   // The id includes the principal, so that a guessed id never returns another principal's response.
   return { ...caller, request: { id: principal === ANONYMOUS ? id : `${id}@${principal}`, method: path } }
 }
@@ -224,8 +221,7 @@ function checked<Request>(request: Request, { rights, operation }: Caller): Requ
 function ofDefaultNamespace<Request>(request: Request): Request {
   const { namespace } = request as { namespace?: string }
   if (!namespace || namespace === DEFAULT_NAMESPACE) return request
-  throw new KeeperError(
-    'E_INVALID_ARGUMENT',
+  throw invalidArgument(
     `namespace ${namespace} has no processes, roles or hosts: they are all in the namespace ${DEFAULT_NAMESPACE}`,
   )
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type Call__Output, type Method, methodOf, type Plain, type Result, typedCalls } from '@keeper/proto'
 import { previousRelease } from '../../base/cluster-versions.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { publicError } from '../grpc/wire-status.js'
@@ -118,6 +118,6 @@ function requestOf<M extends Method>(method: M, call: Call__Output): Plain.Reque
   try {
     return typedCalls.readCall(method, call)
   } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `the call ${method} is malformed: ${(cause as Error).message}`)
+    throw invalidArgument(`the call ${method} is malformed: ${(cause as Error).message}`)
   }
 }

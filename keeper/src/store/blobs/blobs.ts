@@ -6,7 +6,7 @@
 
 import { createHash, type Hash } from 'node:crypto'
 import { asBuffer, ByteReader, ByteWriter } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { numberBytes, prefixEnd } from '../keys/kv-codec.js'
 import { keyView } from '../pages/page.js'
@@ -101,9 +101,9 @@ export class Blobs {
    */
   compose({ hash, pieces }: BlobCompose): void {
     if (!isHash(hash) || !pieces.every(isHash))
-      throw new KeeperError('E_INVALID_ARGUMENT', `no SHA-256 in hex: ${[hash, ...pieces].find((one) => !isHash(one))}`)
+      throw invalidArgument(`no SHA-256 in hex: ${[hash, ...pieces].find((one) => !isHash(one))}`)
     if (pieces.length < 1 || pieces.length > limits.blobPiecesMax)
-      throw new KeeperError('E_INVALID_ARGUMENT', `${pieces.length} pieces, limit ${limits.blobPiecesMax}`)
+      throw invalidArgument(`${pieces.length} pieces, limit ${limits.blobPiecesMax}`)
     const key = hashBytes(hash)
     const old = this.#manifest(key)
     if (old?.whole) return
@@ -128,7 +128,7 @@ export class Blobs {
     const old = this.#manifest(hash)
     if (old?.whole) return true
     if (old && old.chunks !== blob.chunks)
-      throw new KeeperError('E_INVALID_ARGUMENT', `blob ${blob.hash} has ${old.chunks} chunks, not ${blob.chunks}`)
+      throw invalidArgument(`blob ${blob.hash} has ${old.chunks} chunks, not ${blob.chunks}`)
     const received = this.#addChunk(hash, blob, old)
     this.#addToSum(blob)
     if (received.received < received.chunks) return true
@@ -137,7 +137,7 @@ export class Blobs {
 
   /** Deletes a blob, unless it is a piece of another. */
   delete(hash: string): void {
-    if (!isHash(hash)) throw new KeeperError('E_INVALID_ARGUMENT', `no SHA-256 in hex: ${hash}`)
+    if (!isHash(hash)) throw invalidArgument(`no SHA-256 in hex: ${hash}`)
     const key = hashBytes(hash)
     this.#sums.delete(hash)
     const manifest = this.#manifest(key)
@@ -230,8 +230,7 @@ export class Blobs {
     for (const key of keys) {
       const manifest = this.#manifest(key)
       if (!manifest?.whole) throw new KeeperError('E_NOT_FOUND', `no blob ${hexOf(key)} to be a piece of another`)
-      if (manifest.composed)
-        throw new KeeperError('E_INVALID_ARGUMENT', `blob ${hexOf(key)} is made of pieces, so it cannot be a piece`)
+      if (manifest.composed) throw invalidArgument(`blob ${hexOf(key)} is made of pieces, so it cannot be a piece`)
       bytes += manifest.bytes
     }
     if (bytes > limits.blobBytesMax)
@@ -256,9 +255,9 @@ export class Blobs {
 }
 
 function checked({ hash, chunk, chunks, bytes }: BlobPut): Buffer {
-  if (!isHash(hash)) throw new KeeperError('E_INVALID_ARGUMENT', `no SHA-256 in hex: ${hash}`)
+  if (!isHash(hash)) throw invalidArgument(`no SHA-256 in hex: ${hash}`)
   if (chunks < 1 || chunks > limits.blobChunksMax || chunk >= chunks)
-    throw new KeeperError('E_INVALID_ARGUMENT', `chunk ${chunk} of ${chunks}, limit ${limits.blobChunksMax}`)
+    throw invalidArgument(`chunk ${chunk} of ${chunks}, limit ${limits.blobChunksMax}`)
   if (bytes.length > limits.blobChunkBytes)
     throw new KeeperError('E_TOO_LARGE', `chunk of ${bytes.length} bytes, limit ${limits.blobChunkBytes}`)
   return hashBytes(hash)

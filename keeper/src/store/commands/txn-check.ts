@@ -1,6 +1,6 @@
 /** Stateless validation of transactions, like etcd's checkTxnRequest and checkIntervals. */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { compareBytes, type KeyRange, keyRange } from '../keys/key-range.js'
 import { expectKey } from '../keys/keyspace.js'
@@ -56,10 +56,8 @@ function checkKey(operation: Operation): void {
 /** Validates one put. Throws E_INVALID_ARGUMENT or E_TOO_LARGE. */
 export function checkPut(put: Extract<Operation, { kind: 'put' }>): void {
   expectKey(put.key)
-  if (put.ignoreValue && put.value.length > 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'a put that ignores its value has one')
-  if (put.ignoreLease && put.lease !== 0n)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'a put that ignores its lease has one')
+  if (put.ignoreValue && put.value.length > 0) throw invalidArgument('a put that ignores its value has one')
+  if (put.ignoreLease && put.lease !== 0n) throw invalidArgument('a put that ignores its lease has one')
 }
 
 interface Written {

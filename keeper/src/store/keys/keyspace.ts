@@ -3,7 +3,7 @@
  * history; see history.ts. Lengths and revisions are validated here, so that no caller can bypass the checks.
  */
 
-import { KeeperError } from '../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { eventBytes, type HistoryPart, PART, packPart } from '../history/parts.js'
 import { packJournal } from '../pages/journal.js'
@@ -131,9 +131,9 @@ export class KeyspaceState {
 
   /** Grants a lease; `id` 0n picks a free id. Throws E_LEASE_EXISTS or E_INVALID_ARGUMENT. */
   grant(id: bigint, ttlSeconds: number, change: RevisionEvents): Lease {
-    if (id < 0n) throw new KeeperError('E_INVALID_ARGUMENT', `lease id ${id} is negative`)
+    if (id < 0n) throw invalidArgument(`lease id ${id} is negative`)
     if (ttlSeconds > limits.leaseTtlSecondsMax)
-      throw new KeeperError('E_INVALID_ARGUMENT', `lease of ${ttlSeconds} s, limit ${limits.leaseTtlSecondsMax}`)
+      throw invalidArgument(`lease of ${ttlSeconds} s, limit ${limits.leaseTtlSecondsMax}`)
     if (this.tables.leases.has(idBytes(id))) throw new KeeperError('E_LEASE_EXISTS', `lease ${id} exists`)
     const chosen = id === 0n ? this.#freeId(change) : id
     const ttl = Math.max(limits.leaseTtlSecondsMin, ttlSeconds)
@@ -251,7 +251,7 @@ export class KeyspaceState {
 }
 
 export function expectKey(key: Uint8Array): void {
-  if (key.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'the key is empty')
+  if (key.length === 0) throw invalidArgument('the key is empty')
   if (key.length > limits.keyBytesMax)
     throw new KeeperError('E_TOO_LARGE', `key of ${key.length} bytes, limit ${limits.keyBytesMax}`)
 }

@@ -1,4 +1,4 @@
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ChangeSetRecord } from '../../../model/records/config.js'
@@ -46,12 +46,11 @@ export function findChangeSet(view: ChangeHistory, which: string): FoundChangeSe
   if (known.some(({ record }) => matches(record, namesOf(record)))) {
     if (!only) return { ...newestNotUndone(known, which, matches), isByName: true }
     const message = `${which} is a config, and the id of a change set begins with it: give r${only.modRevision}, or more of the id`
-    throw new KeeperError('E_INVALID_ARGUMENT', message)
+    throw invalidArgument(message)
   }
   if (only && found.length === 1) return only
   const some = known.slice(0, 5).map(({ record, modRevision }) => `${record.id} (r${modRevision}, ${record.action})`)
-  if (found.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${which} matches several change sets: give more of the id`)
+  if (found.length > 1) throw invalidArgument(`${which} matches several change sets: give more of the id`)
   const hint = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
   throw new KeeperError(
     'E_NOT_FOUND',

@@ -4,7 +4,7 @@
  * name, which includes the source.
  */
 
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { isOwnFile, plainName, prefixesOf, prefixOf, qualifiedName, qualifierOf } from '../../../model/sources.js'
@@ -74,7 +74,7 @@ function newQualifiedName(plain: string, { source }: NamingRequest): string {
   const name = qualifiedName(plain, source)
   if (Buffer.byteLength(name) <= limits.nameBytesMax) return name
   const message = `${plain} and the name of its source are longer than ${limits.nameBytesMax} bytes together: give a shorter --source`
-  throw new KeeperError('E_INVALID_ARGUMENT', message)
+  throw invalidArgument(message)
 }
 
 /**

@@ -5,7 +5,7 @@
 
 import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { hasRoom } from '../../../base/shares.js'
 import type { CompiledConfig, CompileOutput } from '../../../compiler/types.js'
@@ -168,8 +168,7 @@ export function findPending(view: Pick<PublishView, 'pending'>, id: string): Sto
   const found = view.pending().filter(({ record }) => id !== '' && record.id.startsWith(id))
   const exact = found.find(({ record }) => record.id === id) ?? (found.length === 1 ? found[0] : undefined)
   if (exact) return exact
-  if (found.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${found.length} parked change sets begin with ${id}`)
+  if (found.length > 1) throw invalidArgument(`${found.length} parked change sets begin with ${id}`)
   const message = `no change set ${id} is parked (\`keeper pending\` shows those that are): it was approved or rejected, a newer one of its source replaced it, or it was too old`
   throw new KeeperError('E_NOT_FOUND', message, { id })
 }

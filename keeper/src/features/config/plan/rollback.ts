@@ -1,4 +1,4 @@
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { blobsOf, contentOf } from '../records/digest.js'
@@ -39,7 +39,7 @@ export function requireBlobs(view: PublishView, record: ConfigRecord, which: str
 
 function revisionOf(view: PublishView, { name, toRevision, stepsBack }: RollbackTarget): number {
   if (toRevision) return toRevision
-  if (!stepsBack) throw new KeeperError('E_INVALID_ARGUMENT', 'give a revision to go back to, or how many steps')
+  if (!stepsBack) throw invalidArgument('give a revision to go back to, or how many steps')
   const revision = view.historyRevisions(name).at(-1 - stepsBack)
   if (revision === undefined) throw notInHistory(view, name, `~${stepsBack}`)
   return revision

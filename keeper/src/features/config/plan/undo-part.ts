@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { briefList } from '../../../base/brief-list.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import { allowed } from '../../../model/audience.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -86,5 +86,5 @@ export function requireOwnSecret(view: PublishView, secret: string, revision: nu
   const meant = configsMeantBy(view, name)
   if (deliveredUsersOf(view, secret).every(({ record }) => meant.has(record.name))) return
   const message = `the newest change of ${name} is r${revision} of the secret ${secret}, which other configs use too: \`keeper undo r${revision}\` takes it back for all; \`keeper history ${name}\` lists the changes before it`
-  throw new KeeperError('E_INVALID_ARGUMENT', message)
+  throw invalidArgument(message)
 }

@@ -1,6 +1,6 @@
 /** Checks the texts of requests before they go into records. */
 
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { DecisionRequest, PublishRequest, ReleaseRequest, RollbackRequest, UndoRequest } from '../requests.js'
 
@@ -35,9 +35,9 @@ export function checkDecision(request: DecisionRequest): void {
 }
 
 function checkName(what: string, text: string): void {
-  if (text === '') throw new KeeperError('E_INVALID_ARGUMENT', `${what} is empty`)
+  if (text === '') throw invalidArgument(`${what} is empty`)
   if (Buffer.byteLength(text) > limits.nameBytesMax) throw tooLong(what, limits.nameBytesMax)
-  if (CONTROL.test(text)) throw new KeeperError('E_INVALID_ARGUMENT', `${what} has control characters`)
+  if (CONTROL.test(text)) throw invalidArgument(`${what} has control characters`)
 }
 
 /** Checks the author and the reason. A reason may have several lines, like a commit message. */
@@ -47,4 +47,4 @@ function checkText({ author, reason }: { author: string; reason: string }): void
 }
 
 const tooLong = (what: string, bytesMax: number): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `${what} is longer than ${bytesMax} bytes`)
+  invalidArgument(`${what} is longer than ${bytesMax} bytes`)

@@ -9,7 +9,7 @@ import type {
   Diagnostic as WireDiagnostic,
   PublishResult as WirePublishResult,
 } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
@@ -57,7 +57,7 @@ async function gatheredAndPublished(
 ): Promise<{ header: ApplyHeader__Output; result: WirePublishResult }> {
   const { header, tree } = await gather(requests, { parts: context.parts, principal: caller.principal, sink })
   if (!(header.waitShare >= 0 && header.waitShare <= 1)) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `wait_share is a share between 0 and 1, not ${header.waitShare}`)
+    throw invalidArgument(`wait_share is a share between 0 and 1, not ${header.waitShare}`)
   }
   const namespace = header.namespace || DEFAULT_NAMESPACE
   // Read before the compile, because a takeover may take only from the sources that were owners at the request.

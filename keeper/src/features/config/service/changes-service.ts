@@ -1,5 +1,5 @@
 import type { ChangesHandlers, PublishResult, RollbackRequest__Output, UndoRequest__Output } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
@@ -117,7 +117,7 @@ function required<Request extends UndoRequest__Output | RollbackRequest__Output>
   request: Request | null,
 ): Request {
   if (request) return request
-  throw new KeeperError('E_INVALID_ARGUMENT', `${field} is missing`)
+  throw invalidArgument(`${field} is missing`)
 }
 
 async function undo(

@@ -10,7 +10,7 @@ import type {
   RollbackRequest__Output,
 } from '@keeper/proto'
 import { ChangeFlag } from '../../../base/change-flag.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
 import { mapYielding } from '../../../base/map-yielding.js'
@@ -237,7 +237,7 @@ async function watchConfig(
   { signal, rights }: Caller,
 ): Promise<void> {
   if (uint('revision', request.revision) > 0 || request.stepsBack > 0) {
-    throw new KeeperError('E_INVALID_ARGUMENT', 'a watch begins with what is live: no revision, no steps back')
+    throw invalidArgument('a watch begins with what is live: no revision, no steps back')
   }
   const { member } = context
   const namespace = request.namespace || DEFAULT_NAMESPACE

@@ -5,7 +5,7 @@ import type {
   PendingSet,
   VerdictRequest__Output,
 } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { mapYielding } from '../../../base/map-yielding.js'
 import type { PendingRecord } from '../../../model/records/config.js'
@@ -92,7 +92,7 @@ async function approveAhead(
   checkDecision(request)
   const configs = names.filter((name) => !isOwnFile(name))
   if (!/^[0-9a-f]{64}$/.test(filesDigest) || names.length === 0)
-    throw new KeeperError('E_INVALID_ARGUMENT', 'give the files_digest and the names of the parked change set')
+    throw invalidArgument('give the files_digest and the names of the parked change set')
   // The permission on a source's own files follows from that on its configs.
   for (const name of configs.length > 0 ? configs : names) caller.rights.require('approve', name)
   await transact(context, { principal: caller.principal, namespace: request.namespace || DEFAULT_NAMESPACE }, (tx) => {

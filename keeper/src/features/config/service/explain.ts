@@ -8,7 +8,7 @@ import type {
 } from '@keeper/proto'
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import {
   type ExplainSource,
@@ -41,7 +41,7 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   if (labels && !inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)
   if (pointer !== '' && !pointer.startsWith('/'))
-    throw new KeeperError('E_INVALID_ARGUMENT', `a pointer begins with a slash, e.g. ${name}#/${pointer}`)
+    throw invalidArgument(`a pointer begins with a slash, e.g. ${name}#/${pointer}`)
   const variant = labels ? variantFor(live.record, labels) : live.record.variants[0]
   const bytes = variant && store.blob(variant.hash)
   const value = bytes && at(parseExact(decodeText(bytes)), pointer)

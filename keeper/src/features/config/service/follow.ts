@@ -2,7 +2,7 @@
 
 import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
 import { ChangeFlag } from '../../../base/change-flag.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
 import { countRecords } from '../../../model/read.js'
@@ -90,8 +90,8 @@ export async function followChange(
 
 function goalOf(request: FollowRequest__Output): Goal {
   const { share, count, names, selector } = request
-  if (!(share >= 0 && share <= 1)) throw new KeeperError('E_INVALID_ARGUMENT', `share is between 0 and 1, not ${share}`)
-  if (names.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'name the configs to follow')
+  if (!(share >= 0 && share <= 1)) throw invalidArgument(`share is between 0 and 1, not ${share}`)
+  if (names.length === 0) throw invalidArgument('name the configs to follow')
   return {
     namespace: request.namespace || DEFAULT_NAMESPACE,
     revision: uint('revision', request.revision),

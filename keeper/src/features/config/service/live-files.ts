@@ -9,7 +9,7 @@ import type {
   LiveFile as WireFile,
   PublishResult as WireResult,
 } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
 import { storedFormatOf } from '../../../compiler/formats/parse.js'
@@ -133,8 +133,8 @@ export async function edit(
 ): Promise<void> {
   const { header, tree } = await gather(requests)
   const { files } = tree
-  if (header.reason.trim() === '') throw new KeeperError('E_INVALID_ARGUMENT', 'an edit needs a reason')
-  if (files.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'an edit without a file')
+  if (header.reason.trim() === '') throw invalidArgument('an edit needs a reason')
+  if (files.length === 0) throw invalidArgument('an edit without a file')
   let output: CompileOutput | undefined
   const request: EditRequest = {
     ...editOf(header, caller),

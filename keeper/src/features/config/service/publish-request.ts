@@ -1,5 +1,5 @@
 import type { ApplyHeader__Output } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompileOutput } from '../../../compiler/types.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -68,13 +68,13 @@ export function requireDirectory(
 /** Converts the greatest share of processes that a change may affect; 0 means no limit. Throws E_INVALID_ARGUMENT. */
 export function affectedLimit(maxAffected: number): AffectedLimit {
   if (!(maxAffected >= 0 && maxAffected <= 1))
-    throw new KeeperError('E_INVALID_ARGUMENT', `max_affected is a share between 0 and 1, not ${maxAffected}`)
+    throw invalidArgument(`max_affected is a share between 0 and 1, not ${maxAffected}`)
   return { share: maxAffected === 0 ? 1 : maxAffected, atLeast: 1 }
 }
 
 export function spreadOf(spreadMs: number): number {
   if (spreadMs <= limits.spreadMsMax) return spreadMs
-  throw new KeeperError('E_INVALID_ARGUMENT', `a spread is at most ${limits.spreadMsMax} ms, not ${spreadMs}`)
+  throw invalidArgument(`a spread is at most ${limits.spreadMsMax} ms, not ${spreadMs}`)
 }
 
 /** Throws E_MOVED if the plan was made for another keeper cluster. */

@@ -1,6 +1,6 @@
 import { briefList } from '../../../base/brief-list.js'
 import { decodeText } from '../../../base/codec.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument } from '../../../base/errors.js'
 import { namesSecret } from '../../../model/records/config.js'
 import { servedConfigs } from '../../../model/secret-uses.js'
 import { touchGroupsOf } from '../../../model/touches.js'
@@ -45,13 +45,12 @@ export const secretCheck =
       for (const record of servedConfigs(store, namespace).filter((one) => namesSecret(one, name))) {
         const found = spoiledUrl(record, (hash) => store.blob(hash), textOf)
         const hidden = `the value would spoil a URL in a config that you may not read: that needs \${secret:${name}|url}`
-        if (found) throw new KeeperError('E_INVALID_ARGUMENT', rights.may('read', record.name) ? found : hidden)
+        if (found) throw invalidArgument(rights.may('read', record.name) ? found : hidden)
       }
       const roles = readers ? steppedRolesOf({ ...viewOf(store, namespace), readers }, name) : []
       if (roles.length === 0) return
       const shown = briefList(roles.filter((role) => rights.may('read', role))) || 'a role that you may not read'
-      throw new KeeperError(
-        'E_INVALID_ARGUMENT',
+      throw invalidArgument(
         `${name} would skip the \`rollout\` of ${shown}. Add --rollout to send it by steps, and take it back if processes fail. Or add --now to send it to all processes at once, and keep it`,
       )
     }

@@ -1,5 +1,5 @@
 import type { ApplyRequest__Output, LackingParts, Diagnostic as WireDiagnostic } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { allocateShared, joinShared } from '../../../base/shared-bytes.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../../../compiler/types.js'
@@ -75,7 +75,7 @@ export class TreeGatherer {
   /** Returns the file after its last piece. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
   piece({ path, bytes, last, length }: FilePiece): SourceFile | undefined {
     if (path === '' || path.startsWith('/') || path.split('/').includes('..'))
-      throw new KeeperError('E_INVALID_ARGUMENT', `no path in a directory: ${path.slice(0, 256)}`)
+      throw invalidArgument(`no path in a directory: ${path.slice(0, 256)}`)
     this.#count(path, bytes)
     if (this.#open && this.#open.path !== path)
       throw new KeeperError('E_FRAME_ORDER', `${this.#open.path} was not ended`)
@@ -147,7 +147,7 @@ class OpenFile {
   }
 
   #otherLength({ length }: Uint8Array): KeeperError {
-    return new KeeperError('E_INVALID_ARGUMENT', `${this.path} does not have the announced ${length} bytes`)
+    return invalidArgument(`${this.path} does not have the announced ${length} bytes`)
   }
 }
 

@@ -1,7 +1,7 @@
 /** Converts between the wire and what a plan knows of a client's git history. */
 
 import type { Checkout__Output, LostEdit, UnseenPublish } from '@keeper/proto'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
 import { isCommitId, lackingText } from '../../../model/commits.js'
@@ -23,14 +23,14 @@ export function checkoutOf(checkout: Checkout__Output): Checkout {
     throw invalid(`at most ${limits.checkoutCommitsMax} commits, each as 12 hexadecimal digits`)
   if (emails.length > EMAILS_MAX || seen.length > limits.sourceTreesMax)
     throw invalid(`at most ${EMAILS_MAX} emails and ${limits.sourceTreesMax} seen publishes`)
-  if (lacking.length > limits.lackingPathsMax) throw new KeeperError('E_INVALID_ARGUMENT', lackingText(lacking))
+  if (lacking.length > limits.lackingPathsMax) throw invalidArgument(lackingText(lacking))
   if ([...emails, ...seen, ...lacking, branch].some((text) => Buffer.byteLength(text) > limits.nameBytesMax))
     throw invalid(`no text of more than ${limits.nameBytesMax} bytes`)
   const origin = { commits, committedMs: uint('committed_ms', committedMs), emails, branch }
   return { ...origin, lacking, ...(isUnpushed && { isUnpushed }), ...(isAnswered && { seen }) }
 }
 
-const invalid = (expected: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', `checkout has ${expected}`)
+const invalid = (expected: string): KeeperError => invalidArgument(`checkout has ${expected}`)
 
 /** The publishes that the client is to look for in its history; none unless one of the refusals asks for that. */
 export function wireUnseen(refusals: readonly KeeperError[]): UnseenPublish[] {

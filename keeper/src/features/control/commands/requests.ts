@@ -155,8 +155,7 @@ export async function cancelCommand(actor: Actor, id: string, author: string, ca
     // If the prefix matches several commands, only the running ones count.
     const [only] = found.length > 1 ? running : found
     if (!only) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
-    if (running.length > 1)
-      throw new KeeperError('E_INVALID_ARGUMENT', `${id} begins ${running.length} commands that run`)
+    if (running.length > 1) throw invalidArgument(`${id} begins ${running.length} commands that run`)
     if (only.record.endedWallMs === undefined) tx.set('command', only.path, { ...only.record, cancelledBy: author })
     return only.path
   })

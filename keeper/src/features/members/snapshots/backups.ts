@@ -1,5 +1,5 @@
 import { delay } from '../../../base/clock.js'
-import { asKeeperError, KeeperError } from '../../../base/errors.js'
+import { asKeeperError, invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { readBackup } from '../../../model/backup.js'
 import { isFuture } from '../../../model/clocks.js'
@@ -29,7 +29,7 @@ export async function recordBackup(actor: Actor, backup: Backup): Promise<Keeper
 async function write(actor: Actor, backup: Backup): Promise<void> {
   const { clusterId, storeEpoch } = actor.member.status().identity
   if (backup.clusterId !== clusterId || backup.storeEpoch !== storeEpoch)
-    throw new KeeperError('E_INVALID_ARGUMENT', `the snapshot is not of cluster ${clusterId}, epoch ${storeEpoch}`)
+    throw invalidArgument(`the snapshot is not of cluster ${clusterId}, epoch ${storeEpoch}`)
   await transact(actor, bySystem, (tx) => {
     const wallMs = Math.floor(Math.min(backup.wallMs, tx.wallMs))
     const before = readBackup(tx.store, storeEpoch)

@@ -5,7 +5,7 @@ import { createReadStream } from 'node:fs'
 import { access, readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { systemClock } from '../../../base/clock.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { syncFolder } from '../../../base/platform.js'
 import { systemRandom } from '../../../base/random.js'
 import type { SealingKeys } from '../../../base/sealing.js'
@@ -75,13 +75,12 @@ export async function restoreSnapshot({
   onProgress,
 }: RestoreOptions): Promise<Restored> {
   if (founders.length > 0 && !founders.some((founder) => founder.name === name))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--initial-cluster does not name ${name}, this member`)
+    throw invalidArgument(`--initial-cluster does not name ${name}, this member`)
   await expectEmpty(dataDir)
   const { hash, ...examined } = await examineSnapshot(file)
   const minted = mintEpoch(examined, systemClock.wall(), systemRandom.unit())
   if (epoch === undefined ? founders.length > 1 : !isFreshEpoch(epoch, minted, examined))
-    throw new KeeperError(
-      'E_INVALID_ARGUMENT',
+    throw invalidArgument(
       `give each member of this restore the same new epoch, a time of the last day, which tells it from earlier restores: --epoch ${minted}`,
     )
   const storeEpoch = epoch ?? minted

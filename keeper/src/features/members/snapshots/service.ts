@@ -1,6 +1,6 @@
 import type { SnapshotsHandlers } from '@keeper/proto'
 import { delay } from '../../../base/clock.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { encodeSnapshot, SNAPSHOT_FORMAT } from '../../../node/snapshots/format.js'
 import { type Calls, uint } from '../../../session/grpc/calls.js'
@@ -59,7 +59,7 @@ export function snapshotService(context: Platform, calls: Calls): SnapshotsHandl
     }),
     Confirm: calls.unary(async ({ clusterId, storeEpoch, wallMs }) => {
       const backup = { clusterId, storeEpoch: uint('store_epoch', storeEpoch), wallMs: uint('wall_ms', wallMs) }
-      if (backup.wallMs === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'wall_ms: expected the time of the snapshot')
+      if (backup.wallMs === 0) throw invalidArgument('wall_ms: expected the time of the snapshot')
       const failure = await record(backup)
       return failure ? { failure: wireStatus(failure) } : {}
     }),

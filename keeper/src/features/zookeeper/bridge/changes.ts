@@ -4,7 +4,7 @@
  */
 
 import { briefList } from '../../../base/brief-list.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument } from '../../../base/errors.js'
 import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
 import {
   BRIDGE_CONFIG,
@@ -56,7 +56,7 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
 
 function requireEffect(namespace: string): void {
   if (namespace !== DEFAULT_NAMESPACE)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
+    throw invalidArgument(`${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
 }
 
 /** Returns the warnings for a new line that mirrors a role's instances, in either direction. */

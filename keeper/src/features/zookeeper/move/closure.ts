@@ -6,7 +6,7 @@
 
 import { createHash } from 'node:crypto'
 import { briefList } from '../../../base/brief-list.js'
-import { KeeperError } from '../../../base/errors.js'
+import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { type Closure, closureText, type MovePurpose, type TreeMoveRecord } from '../../../model/records/tree-move.js'
 import type { Tx } from '../../../runtime/transact.js'
@@ -116,7 +116,7 @@ function collides(otherRoot: string, other: Closure, root: string, own: Closing)
 export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: ImportStep): void {
   const [record, closure] = runOf(tx, { root, run })
   if (step === 0 || closure.purpose === 'export')
-    throw new KeeperError('E_INVALID_ARGUMENT', 'expected a step from 1 on, in the run of an import')
+    throw invalidArgument('expected a step from 1 on, in the run of an import')
   // A retried step has been applied already.
   if (step <= closure.step) return
   const subtree = { root, excluded: closure.excluded }
@@ -124,8 +124,7 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
     deletes.find((path) => !isInSubtree(path, subtree)) ??
     // An import may also bring the ancestors of its root.
     nodes.find(({ path }) => !isInSubtree(path, subtree) && !isWithin(root, path))?.path
-  if (outsidePath !== undefined)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${outsidePath.slice(0, 200)} is not closed for this run`)
+  if (outsidePath !== undefined) throw invalidArgument(`${outsidePath.slice(0, 200)} is not closed for this run`)
   const large = nodes.find(({ data }) => (data?.length ?? 0) > limits.zkRequestBytesMax)
   if (large) throw new KeeperError('E_TOO_LARGE', `${large.path} has over ${limits.zkRequestBytesMax} bytes`)
 
