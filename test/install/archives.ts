@@ -44,6 +44,12 @@ export async function packThisTree(folder: string): Promise<void> {
   await run(root, process.execPath, 'scripts/host-archive/build.mjs', '--folder', folder)
 }
 
+/** Writes the package of the SDK into `folder`, as `npm run package` does. */
+export async function packSdk(folder: string): Promise<void> {
+  await run(root, process.execPath, 'scripts/sdk-package/build.mjs')
+  await run(root, 'npm', 'pack', '--silent', '--pack-destination', folder, './dist/sdk')
+}
+
 export function writeChecksum(file: string): void {
   writeFileSync(`${file}.sha256`, `${createHash('sha256').update(readFileSync(file)).digest('hex')}  archive\n`)
 }

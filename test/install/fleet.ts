@@ -1,5 +1,7 @@
 /** What the tests of real hosts do and ask. */
 
+import { stepsOf } from '../docs/blocks.js'
+import { matches } from '../docs/compare.js'
 import { until } from '../harness/keeper-process.js'
 import { addressOf, type Ran, type SystemdHosts } from '../harness/systemd-hosts.js'
 
@@ -7,6 +9,18 @@ export const keepers: readonly number[] = [1, 2, 3]
 /** An agent that was refused, or a host that boots, needs some seconds. */
 const SETTLE_MS = 90_000
 const PAUSE_MS = 500
+
+/** A role file that every release runs: a web server from the tools that each host has. */
+export const helloRole: string = String.raw`deploy:
+  count: 2
+  command:
+    - sh
+    - -c
+    - exec systemd-socket-activate --listen $KEEPER_PORT_HTTP --accept --inetd sh -c "$0"
+    - sed -n '/^.$/q'; printf 'HTTP/1.0 200 OK\r\n\r\nhello'
+  ports: { http: 8080-8099 }
+  up: http/
+`
 
 const unitOf = (host: number): string => (keepers.includes(host) ? 'keeper' : 'keeper-agent')
 
@@ -20,6 +34,16 @@ export class Fleet {
   /** Runs commands in a terminal that has read `cluster/admin/env`. */
   admin(script: string): Promise<string> {
     return this.hosts.type(`. cluster/admin/env\n${script}`)
+  }
+
+  /** Runs the commands of a `console` block as `admin` does. Rejects if one prints something else than the block shows. */
+  async follow(block: string): Promise<void> {
+    for (const step of stepsOf(`\`\`\`console\n${block}\n\`\`\``)) {
+      if (step.kind !== 'run') continue
+      const output = await this.admin(step.command)
+      if (!matches(step.output ?? '', output))
+        throw new Error(`${step.command}\n--- the page shows ---\n${step.output}\n--- it printed ---\n${output}`)
+    }
   }
 
   /** Repeats a script until it succeeds. */
@@ -64,7 +88,7 @@ export class Fleet {
       await this.eventually(`curl -sSf --cacert "$KEEPER_CACERT" https://${addressOf(host)}:7480/readyz`)
   }
 
-  /** Waits until the role of the production page answers on a host. */
+  /** Waits until `helloRole` answers on a host. */
   untilHello(host: number): Promise<void> {
     return this.eventually(`test "$(curl -sS http://${addressOf(host)}:8080)" = hello`)
   }

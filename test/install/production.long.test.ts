@@ -1,8 +1,13 @@
-/** Follows docs/operating/production.md on hosts with systemd and without Node, and then gives install.sh bad input. */
+/**
+ * Follows docs/operating/production.md with the tutorial's files, on hosts with systemd and without Node. Then it adds a
+ * host, renews, restores, and gives install.sh bad input.
+ */
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { stepsOf } from '../docs/blocks.js'
+import { textOf, tutorial } from '../docs/pages.js'
 import { blocksFor } from '../docs/tested-blocks.js'
 import { until } from '../harness/keeper-process.js'
 import { SystemdHosts } from '../harness/systemd-hosts.js'
@@ -14,6 +19,7 @@ import {
   bootsHosts,
   forThisMachine,
   packageName,
+  packSdk,
   packThisTree,
   writeChecksum,
   writeVariant,
@@ -22,7 +28,13 @@ import { Fleet, keepers } from './fleet.js'
 import { installMs } from './packages.js'
 
 const blocks = blocksFor('docs/operating/production.md', import.meta.filename).map(forThisMachine)
-const [install, access, role, deploy, add, renew, backup, restore] = blocks
+const [install, access, packService, role, deploy, change, undo, endHold] = blocks
+const [add, backup, restore] = blocksFor('docs/operating/keepers.md', import.meta.filename)
+const [renew] = blocksFor('docs/operating/certificates.md', import.meta.filename)
+/** The files of the tutorial, as it leaves them. */
+const tutorialFiles = Object.fromEntries(
+  stepsOf(textOf(tutorial)).flatMap((step) => (step.kind === 'file' ? [[step.path, step.text]] : [])),
+)
 const all = [1, 2, 3, 4, 5, 6]
 const INSTALL_MS_MAX = 30_000
 
@@ -44,7 +56,8 @@ describe.runIf(bootsHosts)('on hosts with systemd', { timeout: 400_000 }, () => 
   beforeAll(async () => {
     hosts = new SystemdHosts()
     fleet = new Fleet(hosts)
-    await packThisTree(hosts.home)
+    await Promise.all([packThisTree(hosts.home), packSdk(hosts.home)])
+    await writeTree(hosts.home, { ...tutorialFiles, '.npmrc': 'offline=true\n' })
     await hosts.type(`sha256sum -c ${archiveName}.sha256; tar -xzf ${archiveName}`)
     hosts.link('keeper', inHome(`${archiveTop}/bin/keeper`))
     // Each family of tools gets a keeper and an agent.
@@ -57,7 +70,7 @@ describe.runIf(bootsHosts)('on hosts with systemd', { timeout: 400_000 }, () => 
       expect(await hosts.on(host, 'command -v node || command -v npm || ip route show default')).toBe('')
   })
 
-  test('the page leads to a closed cluster with a service', async () => {
+  test('the page leads to a closed cluster with the service of the tutorial', async () => {
     const output = await hosts.type(install, 'BusyBox')
     expect(output.match(/^install.sh: \S+ runs .*/gm)).toEqual([
       expect.stringMatching(/keeper.service .* waits for its peers 10.0.0.2 .*, 10.0.0.3 /),
@@ -67,10 +80,19 @@ describe.runIf(bootsHosts)('on hosts with systemd', { timeout: 400_000 }, () => 
     ])
     await expect(fleet.admin('keeper kv put job early')).rejects.toThrow(/E_UNAUTHENTICATED|E_PERMISSION/)
     await hosts.type(access)
-    await writeTree(inHome('config'), { '_keeper/roles/shop/hello.yaml': role })
-    expect((await fleet.admin(deploy)).match(/hello-\d.* healthy/g)).toHaveLength(2)
-    await fleet.eventually('curl -s http://10.0.0.4:8080 http://10.0.0.5:8080 | grep hello')
+    await hosts.type(packService)
+    await writeTree(inHome('config'), { '_keeper/roles/push/room.yaml': role })
+    await fleet.follow(deploy)
+    for (const host of [4, 5]) expect(await fleet.programsOn(host)).toHaveLength(1)
     for (const host of [1, 2, 3, 4, 5]) expect(await hosts.on(host, 'ls -d /tmp/tmp.* 2>/dev/null || :')).toBe('')
+  })
+
+  test('the token of the pipeline changes the config and undoes that, without a restart and without other rights', async () => {
+    const programs = () => Promise.all([4, 5].map((host) => fleet.programsOn(host)))
+    const before = await programs()
+    for (const block of [change, undo, endHold]) await fleet.follow(block)
+    expect(await programs()).toEqual(before)
+    await expect(fleet.admin('keeper kv put job early --token-file ci.token')).rejects.toThrow(/E_PERMISSION/)
   })
 
   test('a program does not get the Node of its agent', async () => {
@@ -117,7 +139,7 @@ describe.runIf(bootsHosts)('on hosts with systemd', { timeout: 400_000 }, () => 
     await Promise.all([2, 5].map((host) => hosts.reboot(host)))
     await fleet.untilKeepersReady()
     await fleet.eventually(
-      'test "$(keeper ps | grep -c "hello-.* healthy")" = 2; keeper host list | grep "10.0.0.5 *up"',
+      'test "$(keeper ps | grep -c "room-.* healthy")" = 2; keeper host list | grep "10.0.0.5 *up"',
     )
     expect(await hosts.on(2, 'systemctl is-active keeper-backup.timer')).toBe('active')
   })

@@ -21,12 +21,11 @@ import {
   packageName,
   packThisTree,
 } from './archives.js'
-import { Fleet, keepers } from './fleet.js'
+import { Fleet, helloRole, keepers } from './fleet.js'
 import { installMs } from './packages.js'
 
 const blocks = blocksFor('docs/operating/upgrading.md', import.meta.filename).map(forThisMachine)
 const [prepare, upgrade, back, together] = blocks
-const [, , role] = blocksFor('docs/operating/production.md', join(import.meta.dirname, 'production.long.test.ts'))
 const upgraded = [...keepers, 4]
 const ARCHIVE_NODE = /^\/opt\/keeper\/versions\/[^/]+-linux-[^/]+\/node\/bin\/node$/
 
@@ -60,7 +59,7 @@ function withHostsOf(release) {
     await hosts.type(install.replace('-linux-x64.tar.gz*', '.tgz').replace('*.tar.gz', '*.tgz'))
     await fleet.untilKeepersReady()
     await hosts.type(access)
-    await writeTree(join(hosts.home, 'config'), { '_keeper/roles/shop/hello.yaml': role })
+    await writeTree(join(hosts.home, 'config'), { '_keeper/roles/shop/hello.yaml': helloRole })
     await fleet.eventually('test "$(keeper host list | grep -c " up ")" = 2')
     await fleet.admin(`${deploy}\nkeeper kv put job kept`)
     programs = await fleet.programsOn(4)
