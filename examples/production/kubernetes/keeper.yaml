@@ -1,4 +1,4 @@
-# Three keepers in the namespace `keeper`. docs/operating/production.md lists the Secrets that they need.
+# Three keepers in the namespace `keeper`. ../README.md lists the Secrets that they need.
 apiVersion: v1
 kind: Service
 metadata: { name: keeper, namespace: keeper }

@@ -8,7 +8,7 @@ for host in $HOSTS; do
   if [ "$name" = "$POD_NAME" ]; then own=$host; fi
   number=$((number + 1))
 done
-: "${own:?HOSTS has no entry for $POD_NAME. More replicas alone add no member: see docs/operating/production.md}"
+: "${own:?HOSTS has no entry for $POD_NAME. More replicas alone add no member: see docs/operating/keepers.md}"
 
 exec keeper serve --closed --name "$POD_NAME" --data-dir /var/lib/keeper/data --initial-cluster "$members" \
   --listen-client 0.0.0.0:7400 --listen-peer 0.0.0.0:7401 --listen-http 0.0.0.0:7480 --advertise-client "$own:7400" \
