@@ -23,29 +23,7 @@ const CAPACITY_BYTES = CHUNK_BYTES + 4 * 1024
 const LENGTH_BYTES = 4
 const EMPTY = Buffer.alloc(0)
 
-export interface HistoryChunk {
-  readonly first: number
-  /** One past its last revision. */
-  readonly end: number
-  readonly bytes: number
-  readonly full: boolean
-  /** Appends the record of revision `end`, and returns its size. `packed` has the revision's earlier events. */
-  append(events: readonly Event[], packed?: readonly HistoryPart[]): number
-  /** Undefined for a revision without parts. */
-  parts(revision: number): readonly Buffer[] | undefined
-  /** Returns a view of the revision's record, which is valid until the next append. */
-  record(revision: number): Buffer
-  /**
-   * Returns the database records for a flush: the chunk itself, its parts, and pointers for the versions that were
-   * replaced or deleted after `compacted`. `sparse` omits the optional pointers; see `pointedKeys`.
-   */
-  puts(keyspace: Keyspace, compacted: number, sparse: boolean): Iterable<StatePut>
-}
-
-/** An empty chunk that begins with `first`. */
-export const newChunk = (first: number): HistoryChunk => new GrowingChunk(first)
-
-class GrowingChunk implements HistoryChunk {
+export class HistoryChunk {
   readonly first: number
   readonly #to = new ByteWriter(CAPACITY_BYTES).byte(CHUNK_FORMAT)
   readonly #ends: number[] = []
@@ -58,6 +36,7 @@ class GrowingChunk implements HistoryChunk {
     this.first = first
   }
 
+  /** One past its last revision. */
   get end(): number {
     return this.first + this.#ends.length
   }
@@ -70,6 +49,7 @@ class GrowingChunk implements HistoryChunk {
     return this.#to.length >= CHUNK_BYTES
   }
 
+  /** Appends the record of revision `end`, and returns its size. `packed` has the revision's earlier events. */
   append(events: readonly Event[], packed?: readonly HistoryPart[]): number {
     if (anyPointed(events)) this.#pointed.push(this.end)
     const begin = this.#to.length
@@ -90,10 +70,12 @@ class GrowingChunk implements HistoryChunk {
     for (const { length } of records) this.#partBytes += length
   }
 
+  /** Undefined for a revision without parts. */
   parts(revision: number): readonly Buffer[] | undefined {
     return this.#parts.get(revision)
   }
 
+  /** Returns a view of the revision's record, which is valid until the next append. */
   record(revision: number): Buffer {
     const at = revision - this.first
     // The first record starts after the chunk's format byte.
@@ -101,6 +83,10 @@ class GrowingChunk implements HistoryChunk {
     return this.#to.finish().subarray(begin, this.#ends[at])
   }
 
+  /**
+   * Yields the database records for a flush: the chunk itself, its parts, and pointers for the versions that were
+   * replaced or deleted after `compacted`. `sparse` omits the optional pointers; see `pointedKeys`.
+   */
   *puts(keyspace: Keyspace, compacted: number, sparse: boolean): Generator<StatePut> {
     // Skip a chunk that lies wholly below `compacted`, because nothing in it can be read any more.
     if (this.end <= compacted) return

@@ -9,7 +9,7 @@ import { keyView } from '../pages/page.js'
 import { PagedMap } from '../pages/paged-map.js'
 import { StateHash } from '../pages/state-hash.js'
 import type { Event, Keyspace, StatePut } from '../types.js'
-import { type HistoryChunk, newChunk } from './history-chunk.js'
+import { HistoryChunk } from './history-chunk.js'
 import { endedKeys, pointerKey } from './history-codec.js'
 import type { HistoryPart } from './parts.js'
 
@@ -52,7 +52,7 @@ export class History {
   append(events: readonly Event[], packed?: readonly HistoryPart[]): number {
     let last = this.#chunks.length > this.#taken ? this.#chunks.at(-1) : undefined
     if (!last || last.full) {
-      last = newChunk(this.#next)
+      last = new HistoryChunk(this.#next)
       this.#chunks.push(last)
     }
     this.#next++
