@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, matchesGlob } from 'node:path'
+import { Ajv } from 'ajv'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 
@@ -38,7 +39,7 @@ test('from values to a schema, from the schema to the editor, in two commands th
   expect(await readFile(join(config, 'push/room.schema.json'), 'utf8')).toBe(schema)
   expect(await keeperCommand(['schema', 'export', config])).toMatchObject({
     code: 0,
-    stdout: `${folder}/.vscode/settings.json: schemas of 1 config\n`,
+    stdout: `${folder}/.vscode/settings.json: schemas of 1 config, and of the files in _keeper/\n`,
   })
   const settings = await readFile(join(folder, '.vscode/settings.json'), 'utf8')
   for (const part of [
@@ -99,4 +100,40 @@ test('a draft lets the 64-bit ids of a file pass, also where a reference takes t
   const { properties } = JSON.parse(await readFile(join(config, 'push/room.schema.json'), 'utf8'))
   expect(properties.admins.items).toEqual({ type: 'integer', format: 'int64' })
   expect(await keeperCommand(['check', config])).toMatchObject({ code: 0 })
+})
+
+test('the exported schemas accept the files in _keeper/ that check accepts, and find a misspelled key', async () => {
+  const samples = {
+    'roles/push/room': [
+      { deploy: { command: ['a'], count: 2 }, drain: '10s', rollout: { steps: [1, '50%'] } },
+      { slot: 1 },
+    ],
+    'roles/push/room@site=bj': [{ deploy: { count: 3 } }, { deploy: { cuont: 3 } }],
+    access: [[{ who: 'token:ci', may: ['all'] }], [{ who: 'token:ci', may: ['raed'] }]],
+    settings: [
+      {
+        overlayOrder: ['zone', 'site'],
+        environments: ['prod'],
+        flatProperties: [],
+        formats: {},
+        audiences: { 'push/*': 'everyone' },
+      },
+      { audience: {} },
+    ],
+  }
+  const texts = Object.entries(samples).map(([name, [good]]) => [`config/_keeper/${name}.yaml`, JSON.stringify(good)])
+  await files({ 'config/push/room.yaml': 'max: 1\n', ...Object.fromEntries(texts) })
+  expect(await keeperCommand(['check', config])).toMatchObject({ code: 0 })
+  await keeperCommand(['schema', 'export', config, '--workspace', folder])
+
+  const read = async (path) => JSON.parse(await readFile(path, 'utf8'))
+  const { 'yaml.schemas': associations } = await read(join(folder, '.vscode/settings.json'))
+  const ajv = new Ajv({ strict: false, loadSchema: read, validateFormats: false })
+  for (const [name, [good, bad]] of Object.entries(samples)) {
+    const urls = Object.keys(associations).filter((url) =>
+      associations[url].some((glob) => matchesGlob(`config/_keeper/${name}.yaml`, glob)),
+    )
+    const validate = await ajv.compileAsync({ $ref: join(folder, urls[0]) })
+    expect([name, urls.length, validate(good), validate(bad)]).toEqual([name, 1, true, false])
+  }
 })

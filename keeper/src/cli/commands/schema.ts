@@ -108,7 +108,9 @@ interface ExportOptions {
 
 function exportCommand(): Command {
   return new Command('export')
-    .description('Write schemas and .vscode/settings.json, so that editors complete and validate config files')
+    .description(
+      'Write schemas and .vscode/settings.json, so that editors complete and validate configs, role files, the access file and the settings',
+    )
     .argument('<dir>', 'the config directory')
     .option(
       '--workspace <folder>',
@@ -135,7 +137,7 @@ Other settings in .vscode/settings.json are kept, with their comments. YAML file
         if (output.json) output.value({ workspace: written.workspace, schemas: written.schemas })
         else
           output.line(
-            `${join(written.workspace, '.vscode/settings.json')}: schemas of ${counted(written.schemas, 'config')}`,
+            `${join(written.workspace, '.vscode/settings.json')}: schemas of ${counted(written.schemas, 'config')}, and of the files in _keeper/`,
           )
       }),
     )

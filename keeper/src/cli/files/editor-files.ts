@@ -10,10 +10,16 @@ import { withSlashes } from '../../base/platform.js'
 import { readIfThere } from '../../base/read-input.js'
 import { testsSchema } from '../../compiler/config/expectations-schema.js'
 import { parseJson } from '../../compiler/formats/json.js'
+import { accessSchema } from '../../compiler/source/access-file.js'
+import { bridgeSchema } from '../../compiler/source/bridge-file.js'
+import { roleSchema } from '../../compiler/source/role-files.js'
+import { settingsSchema } from '../../compiler/source/settings-schema.js'
 import { isObject } from '../../compiler/text/json.js'
 import { sourceText } from '../../compiler/text/text.js'
 import { forEditors } from '../../compiler/typegen/editor-schema.js'
 import type { SourceTree } from '../../compiler/types.js'
+import { BRIDGE_CONFIG } from '../../model/bridge.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 
 export interface EditorFiles {
   readonly workspace: string
@@ -45,9 +51,20 @@ export async function exportSchemas(tree: SourceTree, dir: string, workspace?: s
   }
   // Each config has three associations: for its base file, its overlay files and its `.overlays` file.
   const schemas = associations.length / 3
-  const tests = `${base}/_keeper/tests.schema.json`
-  files.set(join(home, tests), schemaText(testsSchema))
-  associations.push({ url: tests, stem: [inside, '_keeper/tests/*'].filter(Boolean).join('/'), isPattern: true })
+  for (const [name, schema] of Object.entries({ [ACCESS_CONFIG]: accessSchema, [BRIDGE_CONFIG]: bridgeSchema }))
+    associations.push(...addSchemas(files, home, base, inside, name, schema as Schema))
+  // A pattern also fits the role files that are yet to be written. It cannot tell them from overlays, so none is whole.
+  addSchemas(files, home, base, inside, '_keeper/role', roleSchema as Schema)
+  const anyRoleFile = { anyOf: ['overlay', 'overlays'].map((kind) => ({ $ref: `./role.${kind}.schema.json` })) }
+  for (const [name, stem, schema] of [
+    ['roles', 'roles/*/*', anyRoleFile],
+    ['settings', 'settings', settingsSchema],
+    ['tests', 'tests/*', testsSchema],
+  ] as const) {
+    const url = `${base}/_keeper/${name}.schema.json`
+    files.set(join(home, url), schemaText(schema))
+    associations.push({ url, stem: [inside, '_keeper', stem].filter(Boolean).join('/'), isPattern: true })
+  }
   const settings = join(home, '.vscode/settings.json')
   files.set(settings, await mergedSettings(settings, base, associations))
   await rm(join(home, base), { recursive: true, force: true })
