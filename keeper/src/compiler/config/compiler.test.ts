@@ -251,7 +251,7 @@ test('more combinations than the limit are an error', () => {
   ])
 })
 
-test('what is no config is noted, once per file, and stops nothing', () => {
+test('a file that is no config stops nothing, and is noted unless it is a document or an editor’s copy', () => {
   expect(
     errors({
       'push/room.yaml': 'a: 1',
@@ -262,13 +262,7 @@ test('what is no config is noted, once per file, and stops nothing', () => {
       'push/_old/room.yaml': '',
       '_keeper/tests/room.yaml': '',
     }),
-  ).toEqual([
-    'note push/.room.yaml.swp: no config: its name begins with a dot',
-    'note push/4913: no config: an editor left it',
-    "note push/README.md: no config: its extension is none of .yaml, .yml, .json, .jsonc, .toml, .properties, .env, .ini, .csv; to take it in, name its format (text, conf, ini, …) in _keeper/settings.yaml: formats: { 'push/README.md': text }",
-    'note push/_old/room.yaml: no config: its name begins with an underscore',
-    'note push/room.yaml~: no config: an editor left it',
-  ])
+  ).toEqual(['note push/_old/room.yaml: no config: its name begins with an underscore'])
 })
 
 test('one error anywhere, and nothing is given', () => {

@@ -3,7 +3,7 @@ import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
 import { inFile } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
-import type { Naming } from './naming.js'
+import { isPlainlyNoConfig, type Naming } from './naming.js'
 
 export interface GroupFile {
   readonly file: SourceFile
@@ -47,7 +47,7 @@ export function groupFiles(
     const naming = namingOf(file.path)
     if (naming.kind === 'settings' || naming.kind === 'other') continue
     if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.issue]))
-    else if (naming.kind === 'ignored') findings.push(ignoredNote(shownPath(file.path), naming.why))
+    else if (naming.kind === 'ignored') findings.push(...ignoredNotes(shownPath(file.path), naming.why))
     else {
       const group = groups.getOrInsertComputed(naming.name, () => emptyGroup(naming.name))
       if (naming.kind === 'schema') group.schemas.push({ file, format: 'json' })
@@ -74,12 +74,8 @@ function add(
 
 export const ignoredRule = 'name/ignored'
 
-export const ignoredNote = (file: string, why: string): Finding => ({
-  severity: 'note',
-  rule: ignoredRule,
-  file,
-  message: `no config: ${why}`,
-})
+export const ignoredNotes = (file: string, why: string): Finding[] =>
+  isPlainlyNoConfig(file) ? [] : [{ severity: 'note', rule: ignoredRule, file, message: `no config: ${why}` }]
 
 const pathShownMax = 200
 

@@ -39,6 +39,14 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
   return editorTempFiles.test(segment) ? 'an editor left it' : undefined
 }
 
+const documents = /\.(?:md|rst|adoc)$|^(?:README|LICENSE|CODEOWNERS|OWNERS)(?:\.txt)?$/i
+
+/** True for an ignored file that nobody takes for a config, so that a note on it would ask for no action. */
+export function isPlainlyNoConfig(path: string): boolean {
+  const file = path.slice(path.lastIndexOf('/') + 1)
+  return path === SITES_FILE || documents.test(file) || editorTempFiles.test(file)
+}
+
 /** The command line reads it. It lies among the configs if they fill the whole repository. */
 export const SITES_FILE = 'keeper-sites.yaml'
 export const keeperFolder = '_keeper'

@@ -33,7 +33,7 @@ const said = async () => (await readTree(dir)).problems.map(formatDiagnostic)
 
 test('files come sorted, with their bytes; what is no config is noted and not read', async () => {
   write('push/common.toml', 'b = 1')
-  write('push/README.md', '')
+  write('push/room.txt', '')
   write('.git/objects/x', '')
   write('_keeper/settings.yaml', '{}')
   write('_keeper/tests/room.yaml', '')
@@ -44,7 +44,7 @@ test('files come sorted, with their bytes; what is no config is noted and not re
     ['push/room.yaml', 'a: 1'],
   ])
   expect(tree.problems.map(formatDiagnostic)).toEqual([
-    expect.stringMatching(/^note push\/README.md: no config: its extension is none of .yaml, .* .csv; to take it in/),
+    expect.stringMatching(/^note push\/room.txt: no config: its extension is none of .yaml, .* .csv; to take it in/),
   ])
 })
 

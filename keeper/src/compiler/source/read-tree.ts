@@ -8,7 +8,7 @@ import type { Finding } from '../text/finding.js'
 import { fileTooLarge } from '../text/text.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { blocking, type FileAccess, inBackground, type OpenFile } from './file-access.js'
-import { ignoredNote, shownPath } from './group.js'
+import { ignoredNotes, shownPath } from './group.js'
 import { formatsIn, type NamedFormats, noFormats } from './named-formats.js'
 import { badPath, keeperFolder, looksLikeConfig, nameOf, settingsPath, whyIgnored } from './naming.js'
 
@@ -273,7 +273,7 @@ class TreeWalk {
   #ignore(path: string, name: string, why: string): void {
     // Hidden files of git, editors and Kubernetes (..data, ..2024_…) are expected, and get no note.
     const isHidden = name.startsWith('..') || (name.startsWith('.') && !looksLikeConfig(name))
-    if (!isHidden) this.#report(ignoredNote(path, why))
+    for (const note of isHidden ? [] : ignoredNotes(path, why)) this.#report(note)
   }
 
   #isOver(count: number, most: number, what: string): boolean {
