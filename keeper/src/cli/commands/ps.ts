@@ -7,8 +7,10 @@ import type {
   ProcessView__Output,
 } from '@keeper/proto'
 import { Command, Option } from 'commander'
+import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { listProcesses } from '../../client/processes.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { labelText } from '../../model/selector.js'
@@ -16,6 +18,8 @@ import { type Context, withContext } from '../context.js'
 import { targetHelp } from '../input/arguments.js'
 import { ago, table } from '../output/output.js'
 import { warnIfStale } from '../output/stale.js'
+import { widthOf } from '../output/width.js'
+import { wrap } from '../output/wrapping.js'
 
 /** `LIFE_STATE_ACTIVE` → `active`. */
 const stateWord = ({ state }: ProcessView__Output): string => String(state).replace('LIFE_STATE_', '').toLowerCase()
@@ -256,7 +260,6 @@ function columnsOf(hasAgents: boolean, metrics: readonly string[], isWide: boole
     ['UP', (row) => upOf(row, nowMs)],
     ['CURRENT', ({ session }) => session && `${session.configsCurrent}/${session.configs}`],
     ...(isWide ? wide : []),
-    ['WHY NOT', whyNot],
   ]
 }
 
@@ -266,7 +269,12 @@ const rounded = (value: number | undefined): number | undefined => value && Numb
  * Prints the process table. Custom metrics get columns only if all rows are of one role, because each role has its own.
  * `errors` is shown in any case.
  */
-function printProcesses({ output }: Context, rows: readonly Row[], empty: string, isWide: boolean): void {
+function printProcesses(
+  { output }: Context,
+  rows: readonly Row[],
+  empty: string,
+  { wide = false, sort }: Options,
+): void {
   if (output.json) {
     for (const row of rows) output.value(rowJson(row))
     return
@@ -277,9 +285,25 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
     ? named.filter((metric) => metric !== 'load' && metric !== 'errors')
     : []
   const metrics = [...named.filter((metric) => metric === 'errors'), ...own.slice(0, METRICS_SHOWN)]
-  const columns = columnsOf(hasAgents, metrics, isWide)
+  const isFitted = output.terminal && !wide
+  const columns: Column[] = [...columnsOf(hasAgents, metrics, wide), ...(isFitted ? [] : [whyNotColumn])]
   const cellsOf = (row: Row): string[] => columns.map((column) => String(column[1](row) ?? '-'))
-  output.table({ head: columns.map(([heading]) => heading), rows: rows.map(cellsOf), empty })
+  const expendable = [...firstToGo, ...metrics.toReversed(), ...lastToGo].filter((one) => one !== sort?.toUpperCase())
+  const head = columns.map(([heading]) => heading)
+  output.table({ head, rows: rows.map(cellsOf), empty, ...(isFitted && { expendable }) })
+  if (isFitted)
+    output.line(reasonLines(rows).flatMap((line) => wrap(line, output.columns - widthOf(output.siteOption))))
+}
+
+const whyNotColumn: Column = ['WHY NOT', whyNot]
+const firstToGo = ['FDS', 'PID', 'STALL', 'LAG', 'LOAD']
+const lastToGo = ['VERSION', 'UP', 'RESTARTS', 'MEMORY', 'CPU', 'SLOT', 'CURRENT', 'HOST']
+
+/** The column WHY NOT for a terminal: each reason once, after the processes that have it. */
+function reasonLines(rows: readonly Row[]): string[] {
+  return [...groupBy(rows, whyNot)].flatMap(([reason, some]) =>
+    reason === '' ? [] : `${briefList(some.map(({ name }) => name))}: ${reason}`,
+  )
 }
 
 /** Prints the result of `keeper discover`. */
@@ -308,7 +332,7 @@ export function psCommand(): Command {
     .description('List processes with their state, health and resource usage, and whether they run the live configs')
     .argument('[target]', `${targetHelp}; default: all`)
     .addOption(new Option('--sort <by>', 'sort by this column, highest first').choices(Object.keys(orders)))
-    .option('--wide', 'add the columns PID and LABELS')
+    .option('--wide', 'add the columns PID and LABELS, and show all columns even if the terminal is too narrow')
     .option('--all', 'also list fenced processes, whose name a newer process has taken')
     .addHelpText(
       'after',
@@ -316,10 +340,11 @@ export function psCommand(): Command {
     )
     .action(
       withContext<Options, [string | undefined]>(
-        async (context, [target = ''], { sort, wide = false, all = false }) => {
+        async (context, [target = ''], options) => {
+          const { sort, all = false } = options
           const rows = await rowsOf(context, target, all)
           if (sort) rows.sort((a, b) => orders[sort](b) - orders[sort](a))
-          printProcesses(context, rows, target === '' ? 'no processes' : `no process matches ${target}`, wide)
+          printProcesses(context, rows, target === '' ? 'no processes' : `no process matches ${target}`, options)
           return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
         },
         { atSites: { heading: 'PROCESSES', keepsEqualRows: true } },

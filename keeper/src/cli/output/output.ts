@@ -17,6 +17,8 @@ export interface Table {
   readonly empty: string
   /** For each row, the lines below it. */
   readonly below?: readonly (readonly string[])[]
+  /** The columns that may be left out to fit the terminal, the least useful first. */
+  readonly expendable?: readonly string[]
 }
 
 export interface Output {
@@ -50,6 +52,7 @@ interface Stream {
 }
 
 const USUAL_COLUMNS = 80
+const GAP = '  '
 
 export function createOutput(json: boolean, stdout: Stream = process.stdout, stderr: Stream = process.stderr): Output {
   let hasProgressLine = false
@@ -62,8 +65,9 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
     terminal: stdout.isTTY === true && !json,
     columns: stdout.columns || USUAL_COLUMNS,
     siteOption: '',
-    table({ head, rows, empty, below = [] }) {
+    table(given) {
       endProgress()
+      const { head, rows, empty, below = [] } = fitted(given, stdout.columns || USUAL_COLUMNS)
       stdout.write(shownLines(table(head, rows, empty).flatMap((line, at) => [line, ...(below[at - 1] ?? [])])))
     },
     line(text) {
@@ -118,6 +122,20 @@ export type Colour = keyof typeof codes
 export const paint = (output: Output, colour: Colour, text: string): string =>
   output.terminal && !process.env.NO_COLOR ? `${OWN_ESCAPE}[${codes[colour]}m${text}${OWN_ESCAPE}[0m` : text
 
+/** Leaves out the expendable columns that have no value, and then as many as it takes to fit into `columns`. */
+export function fitted(given: Table, columns: number): Table {
+  const { head, rows, expendable } = given
+  if (!expendable) return given
+  const cellsAt = (at: number): string[] => rows.map((row) => safeLine(row[at] ?? ''))
+  const widths = new Map(head.map((heading, at) => [heading, widest([heading, ...cellsAt(at)]) + GAP.length]))
+  for (const heading of expendable)
+    if (cellsAt(head.indexOf(heading)).every((cell) => cell === '-')) widths.delete(heading)
+  const fits = (): boolean => [...widths.values()].reduce((sum, width) => sum + width, -GAP.length) <= columns
+  for (const heading of expendable) if (!fits()) widths.delete(heading)
+  const kept = (cells: readonly string[]): string[] => cells.filter((_, at) => widths.has(head[at] ?? ''))
+  return { ...given, head: kept(head), rows: rows.map(kept) }
+}
+
 /** The lines of a table with aligned columns; only `empty` if there are no rows. */
 export function table(head: readonly string[], given: readonly (readonly string[])[], empty = 'none'): string[] {
   if (given.length === 0) return [empty]
@@ -126,7 +144,7 @@ export function table(head: readonly string[], given: readonly (readonly string[
   const format = (row: readonly string[]) =>
     row
       .map((cell, at) => (at === row.length - 1 ? cell : padded(cell, widths[at] ?? 0)))
-      .join('  ')
+      .join(GAP)
       .trimEnd()
   return rows.map(format)
 }

@@ -10,7 +10,7 @@ const fitsIn = (columns: number, line: string): boolean => widthOf(uncoloured(li
 const words = / *(?:`[^`]*`|[^ ])+/g
 
 /** Breaks a line at spaces, and indents the rest. A word that is too long stays whole, so that it can be copied. */
-function wrap(text: string, columns: number): string[] {
+export function wrap(text: string, columns: number): string[] {
   const indent = /^ +/.exec(text)?.[0] ?? '  '
   const [first = '', ...rest] = safeLine(text).match(words) ?? []
   const lines: string[] = []

@@ -4,7 +4,7 @@ import type { ErrorCode, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
 import { isKeeperFailure } from '../../client/retry.js'
 import { failureJson } from '../../client/sites/overview.js'
-import { type Output, paint, table } from '../output/output.js'
+import { fitted, type Output, paint, table } from '../output/output.js'
 import { padded, widest, widthOf } from '../output/width.js'
 import { failureText, type Recorded, type Recording } from './recording.js'
 
@@ -104,10 +104,10 @@ export class Merger {
     const groups = [
       ...groupBy(rows, (row) => (this.#layout.keepsEqualRows ? row : JSON.stringify([row.cells, row.below]))).values(),
     ]
-    const [heading = '', ...lines] = table(
-      head,
-      groups.map(([{ cells }]) => cells),
-    )
+    const first = all.find(({ table }) => table?.rows[0])?.table
+    const whole = { ...first, head, rows: groups.map(([{ cells }]) => cells), empty: '' }
+    const shown = fitted(whole, this.#output.columns - `${padded('', this.#width)}  `.length)
+    const [heading = '', ...lines] = table(shown.head, shown.rows)
     return [
       [SITE, heading],
       ...groups.flatMap((group, at) => this.#labelled(group, [lines[at] ?? '', ...group[0].below])),
