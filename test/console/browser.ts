@@ -34,9 +34,9 @@ export interface Visit {
   fitsPhone(name: string): Promise<void>
 }
 
-/** A tab of a new browser profile for the console at `host:port`. */
+/** A tab of a new browser profile for the console at `host:port`, or at `options.baseURL`. */
 export async function visit(browser: Browser, address: string, options: BrowserContextOptions = {}): Promise<Visit> {
-  const baseURL = `http://${address}`
+  const { baseURL = `http://${address}` } = options
   const page = await browser.newPage({ baseURL, viewport: { width: 1280, height: 720 }, locale: 'en', ...options })
   const faults: string[] = []
   page.on('pageerror', (error) => faults.push(error.stack ?? error.message))

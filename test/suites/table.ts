@@ -97,7 +97,7 @@ const table = {
   },
   diagnosis: {
     about: 'problems, metrics, profiles, stacks, the console',
-    needs: ['chromium', 'go', 'prometheus'],
+    needs: ['balancers', 'chromium', 'go', 'prometheus'],
     files: long(
       'test/cluster/{evidence,problems,stacks,telemetry}',
       'test/{console,profiles}/*',
