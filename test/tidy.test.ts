@@ -113,6 +113,8 @@ function isAllowed(from: string, to: string): boolean {
       'client/sites/overview-types.ts',
       'client/verdict-text.ts',
       'model/difference.ts',
+      'model/drain.ts',
+      'base/times.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',
       'base/safe-text.ts',

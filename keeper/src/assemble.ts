@@ -205,7 +205,7 @@ export function assemble(host: Surroundings, options: KeeperOptions, parts: Clea
     mayUndoSecret: access.mayUndoSecret,
     profiles: telemetry.forProblems,
     rollouts: rollout.progress,
-    blockedWaysBack: deploy.blockedWaysBack,
+    waits: deploy.waits,
     crowdedRoles: deploy.crowdedRoles,
     bridgeFaults: bridge.faults,
     accessWarnings: access.fileWarnings,

@@ -167,7 +167,7 @@ describe.skipIf(!chromiumPath)('the console where access is set up', () => {
       await page.click('dialog [type=submit]')
     }
     await scale('2', /deploy.count . → 2/)
-    await tab.shows('2 of 2 processes have it and are healthy', 'dialog')
+    await tab.shows('2/2 applied', 'dialog')
     await page.keyboard.press('Escape')
     await tab.shows(/push.gate22.*held/, 'tr')
     await tab.fitsPhone('roles')

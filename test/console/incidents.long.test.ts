@@ -53,7 +53,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await page.getByLabel('Text of').fill('pool: 50\n')
     await page.getByLabel('Reason').fill('a typo')
     await page.getByRole('button', { name: 'Publish' }).click()
-    await tab.shows('1 of 1 processes has it and is healthy')
+    await tab.shows('1/1 applied')
   })
 
   test('an endless loop is named by its stack, and the undo restarts it', async () => {
@@ -75,7 +75,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
       expect(isDisabled).toBe(true)
       await tab.shows('Then restart mail-0', 'dialog')
     })
-    await tab.shows('1 of 1 processes has it', 'dialog')
+    await tab.shows('1/1 applied', 'dialog')
     await tab.fitsPhone('restarted')
   })
 
@@ -123,7 +123,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows(/of the wall time; CPU [\d.]+\s% of a core/)
     await tab.fitsPhone('expensive')
     await undo('login')
-    await tab.shows(/1 of 1 processes has it\..*Still open: login-0 is slow/, 'dialog')
+    await tab.shows(/1.1 applied.*Still open: login-0 is slow/, 'dialog')
     await tab.fitsPhone('undo')
     await tab.go('config/shop/login')
     await tab.shows(revisions.login, '.figures')

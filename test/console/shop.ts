@@ -1,17 +1,24 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Browser } from 'playwright-core'
+import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { exactFrames } from '../harness/node-flags.js'
 import { writeTree } from '../harness/tree.js'
 import { launchBrowser, type Visit, visit } from './browser.js'
 
-/** Keepers with access, an agent that can run shop.mjs, and a browser. The tokens `oncall` and `ops` may do everything. */
+type Who = 'oncall' | 'ops' | 'team'
+
+const accessFile = `
+- { who: 'token:o*', may: [all] }
+- { who: 'token:team', may: [read], on: [shop/] }
+`
+
+/** Keepers with access, an agent that can run shop.mjs, and a browser. The token `team` may only read `shop/`. */
 export class Shop {
   readonly deployment: Deployment
   readonly #browser: Browser
-  readonly #tokens = { oncall: '', ops: '' }
+  readonly tokens: Record<Who, string> = { oncall: '', ops: '', team: '' }
   readonly #tabs: Visit[] = []
 
   private constructor(deployment: Deployment, browser: Browser) {
@@ -28,9 +35,10 @@ export class Shop {
     await writeTree(this.deployment.folder, {
       'srv/shop.mjs': await readFile(join(import.meta.dirname, 'shop.mjs'), 'utf8'),
     })
-    for (const name of ['ops', 'oncall'] as const) this.#tokens[name] = await this.command('token', 'create', name)
-    await this.deployment.startAgent('h1', [], { KEEPER_TOKEN: this.#tokens.oncall })
-    await this.publish('First values', { ...files, '_keeper/access.yaml': "- { who: 'token:*', may: [all] }\n" })
+    for (const name of ['ops', 'oncall', 'team'] as const)
+      this.tokens[name] = await this.command('token', 'create', name)
+    await this.deployment.startAgent('h1', [], { KEEPER_TOKEN: this.tokens.oncall })
+    await this.publish('First values', { ...files, '_keeper/access.yaml': accessFile })
   }
 
   /** The file of a role that runs shop.mjs. */
@@ -40,7 +48,7 @@ export class Shop {
   }
 
   async command(...args: string[]): Promise<string> {
-    const env = { ...this.deployment.env, KEEPER_TOKEN: this.#tokens.oncall, KEEPER_AUTHOR: 'ci' }
+    const env = { ...this.deployment.env, KEEPER_TOKEN: this.tokens.oncall, KEEPER_AUTHOR: 'ci' }
     const { code, stdout, stderr } = await keeperCommand(args, env)
     if (code !== 0) throw new Error(`keeper ${args.join(' ')}: ${stdout}${stderr}`)
     return stdout.trim()
@@ -63,11 +71,11 @@ export class Shop {
     return `r${JSON.parse(result).revision}`
   }
 
-  async logIn(who: 'oncall' | 'ops', keeper = 'n1'): Promise<Visit> {
-    const tab = await visit(this.#browser, this.deployment.cluster.process(keeper).ready.http)
+  async logIn(who: Who, keeper = 'n1', options: BrowserContextOptions = {}): Promise<Visit> {
+    const tab = await visit(this.#browser, this.deployment.cluster.process(keeper).ready.http, options)
     this.#tabs.push(tab)
     await tab.go('')
-    await tab.page.getByLabel('Token').fill(this.#tokens[who])
+    await tab.page.getByLabel('Token').fill(this.tokens[who])
     await tab.page.keyboard.press('Enter')
     await tab.shows(`token:${who}`, 'footer')
     return tab

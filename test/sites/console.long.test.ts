@@ -60,7 +60,8 @@ describe.skipIf(noCertificates() || !chromiumPath || !isInClone(newestRelease))(
       },
     ]
     for (const click of clicks) await click()
-    for (const site of ['staging', 'bj']) await tab.shows(new RegExp(`${site}Accepted as r\\d+. 2 of 2`), '.elsewhere')
+    for (const site of ['staging', 'bj'])
+      await tab.shows(new RegExp(`${site}Accepted as r\\d+. 2/2 applied`), '.elsewhere')
     await tab.fitsPhone('sites-undone')
     await world.allHave(1)
     expect((await world.site('bj').changeSets())[0]).toMatchObject({
@@ -165,7 +166,7 @@ describe.skipIf(noCertificates() || !chromiumPath || !isInClone(newestRelease))(
     await one.shows('/max 13 → 1', 'dialog')
     await one.page.getByLabel('Reason').fill('rooms refuse it')
     await one.page.click('dialog [type=submit]')
-    await one.shows(/1 of 1 processes/, 'dialog')
+    await one.shows('1/1 applied', 'dialog')
     expect(one.faults).toEqual([])
   })
 

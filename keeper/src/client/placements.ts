@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PlacementView__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../base/errors.js'
-import { unfinishedText } from './summary.js'
 import type { Asking, ClientContext, Unfinished } from './types.js'
+import { unfinishedText } from './unfinished-text.js'
 
 export async function placementsOf({ client, namespace }: Asking, target: string): Promise<PlacementView__Output[]> {
   const all: PlacementView__Output[] = []

@@ -1,4 +1,5 @@
 import { limits } from '../base/limits.js'
+import { oneLine } from '../base/one-line.js'
 import type { Random } from '../base/random.js'
 import { revisionSuffix } from '../store/keys/key-range.js'
 import type { StoreReader } from '../store/types.js'
@@ -83,3 +84,11 @@ export function writeChangeSet(
 }
 
 export const newChangeSetId = (random: Random): string => Buffer.from(random.bytes(8)).toString('hex')
+
+/** `approved by lead (agreed with the room team)` */
+export const approvalText = (author: string, reason: string): string =>
+  `approved by ${author}${reason && ` (${oneLine(reason)})`}`
+
+/** The timeline's line for a change set. `names` lists its configs, as far as the reader may know them. */
+export const publishedText = ({ action, author, approved }: ChangeSetRecord, names: string): string =>
+  `${action} by ${author}: ${names}${approved ? `, ${approvalText(approved.author, approved.reason)}` : ''}`

@@ -5,6 +5,7 @@ import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 import type { Answered } from '../model/answers.js'
 import { answerOf } from '../model/answers.js'
+import { requireAsSeen } from '../model/confirmed.js'
 import { readRecords } from '../model/read.js'
 import type { ClientRequest } from '../model/records/request.js'
 import type { RecordKind, RecordTypes, TimelineEntry } from '../model/records.js'
@@ -111,6 +112,7 @@ export async function commit<Result>(
     const tx = new Tx(member.store, namespace, clock.wall())
     const answer = plan(tx)
     if (tx.isEmpty) return { answer, revision: member.store.revision('system') }
+    requireAsSeen(member.store, request, tx)
     if (request) tx.answer(namespace, tx.wallMs, request, { answer })
     if (term !== undefined) tx.compares.push({ target: 'term', term })
     const txn = {

@@ -43,7 +43,7 @@ export const siteHref = (name: string, view = '', of = ''): string =>
 /** Returns a link to the first page of the current view, with changed filters. */
 export function hrefWith(changes: AddressQuery): string {
   const { view, name, query } = currentAddress()
-  return hrefOf(view, name, { ...query, page: '', ...changes })
+  return hrefOf(view, name, { ...query, page: '', until: '', ...changes })
 }
 
 /** Changes filters without a new entry in the browser's history. */

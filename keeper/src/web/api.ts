@@ -6,7 +6,9 @@ import type { ActionName, ActionRequest, ActionResult, Details, LiveViews, Summa
 import { type AddressQuery, searchOf, sitePath } from './address.js'
 import { namespace, settings } from './settings.js'
 
-const waitSeconds = 10
+const waitSeconds = 3
+/** The page warns once a long poll takes this much longer than `waitSeconds`. */
+const lateMs = 2_000
 /** A long poll fails if it takes this much longer than `waitSeconds`. */
 const graceMs = 10_000
 /** The timeout of an action. It allows for the longest one, which is taking a profile. */
@@ -17,10 +19,12 @@ const hiddenPauseMs = 30_000
 /** A failed request. Status 0: there was no answer. */
 export class ApiError extends Error {
   readonly status: number
+  readonly code: string
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, code = '') {
     super(message)
     this.status = status
+    this.code = code
   }
 }
 
@@ -58,7 +62,8 @@ export async function send(url: string, init: RequestInit = {}): Promise<Respons
   clockOffsetMs = Math.abs(offsetMs) > 5_000 ? offsetMs : 0
   if (response.status < 400) return response
   const isJson = response.headers.get('content-type')?.includes('json')
-  throw new ApiError(response.status, isJson ? (await response.json()).error.message : await response.text())
+  const { message, code } = isJson ? (await response.json()).error : { message: await response.text(), code: '' }
+  throw new ApiError(response.status, message, code)
 }
 
 export const getDetail = async <Name extends keyof Details>(
@@ -87,9 +92,16 @@ export async function act<Given extends ActionRequest>(
 }
 
 export interface Loaded<Data> {
-  readonly data?: Data
-  readonly error?: ApiError
+  readonly data?: Data | undefined
+  readonly error?: ApiError | undefined
 }
+
+/** Resolves with the data or the error of a request. */
+export const settle = <Data>(request: Promise<Data>): Promise<Loaded<Data>> =>
+  request.then(
+    (data) => ({ data }),
+    (thrown) => ({ error: asApiError(thrown) }),
+  )
 
 /** Fetches a route, and again when the query or `version` changes. The old data stays until the new arrives. */
 export function useDetail<Name extends keyof Details, Given extends QueryOf<Name>>(
@@ -136,10 +148,7 @@ export function useRequest<Data>(): [RequestState<Data>, follow: (request: Promi
   const [work, setWork] = useState<RequestState<Data>>({})
   const follow = (request: Promise<Data>): void => {
     setWork({ isBusy: true })
-    request.then(
-      (data) => setWork({ data }),
-      (thrown) => setWork({ error: asApiError(thrown) }),
-    )
+    void settle(request).then(setWork)
   }
   return [work, follow]
 }
@@ -168,6 +177,8 @@ export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly sum
   readonly page?: string
   /** When the keeper last read the state of the cluster. */
   readonly readMs?: number
+  /** The store's revision at that time. */
+  readonly revision?: number
 }
 
 /**
@@ -185,6 +196,8 @@ export function useLive(page: string, name: keyof LiveViews, given: AddressQuery
     const poll = async (): Promise<void> => {
       request = new AbortController()
       const deadline = setTimeout(() => request.abort(), waitSeconds * 1_000 + graceMs)
+      const warn = (): void => setLive((old) => (old.data && !old.error ? { ...old, error: new ApiError(0, '') } : old))
+      const late = setTimeout(warn, waitSeconds * 1_000 + lateMs)
       // A browser allows only six connections to a host across all tabs, so a hidden tab does not long-poll.
       let pauseMs = hidden ? hiddenPauseMs : 0
       try {
@@ -192,10 +205,11 @@ export function useLive(page: string, name: keyof LiveViews, given: AddressQuery
         const response = await send(url, { signal: request.signal, headers: tag ? { 'if-none-match': tag } : {} })
         const text = await response.text()
         const readMs = Number(response.headers.get('keeper-read-ms'))
+        const revision = Number(response.headers.get('keeper-revision'))
         // An empty body is a 304 response: the view has not changed since `tag`, so the old data stays.
         const data = text && JSON.parse(text)
         tag = response.headers.get('etag') ?? ''
-        if (isWanted) setLive((old) => (data ? { page, data, readMs } : { ...old, readMs }))
+        if (isWanted) setLive(({ error: _, ...old }) => ({ ...old, ...(data && { page, data }), readMs, revision }))
       } catch (thrown) {
         const error = asApiError(thrown)
         if (isWanted) setLive((old) => (needsLogin(error) ? { error } : { ...old, error }))
@@ -205,6 +219,7 @@ export function useLive(page: string, name: keyof LiveViews, given: AddressQuery
         pauseMs ||= retryMs
       } finally {
         clearTimeout(deadline)
+        clearTimeout(late)
       }
       setTimeout(() => isWanted && poll(), pauseMs)
     }

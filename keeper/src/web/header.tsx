@@ -71,13 +71,14 @@ const noNames = { configs: [], processes: [] }
 
 const namesLike = (q: string): Promise<LiveViews['names']> => getView('names', { q }).catch(() => noNames)
 
-/** Returns the link for text in the "Go to" field: a revision, an exact config or process, or else a search. */
+/** Returns the link for text in the "Go to" field: a revision, an exact config, process or host, or else a search. */
 async function hrefFor(text: string): Promise<string> {
   if (/^r\d+$/.test(text)) return hrefOf('timeline', text)
-  const { configs, processes } = await namesLike(text)
+  const { configs, processes, hosts = [] } = await namesLike(text)
   if (configs.includes(text)) return hrefOf('config', text)
   if (processes.some((path) => path === text || instanceOf(path) === text)) return hrefOf('process', text)
-  return hrefOf(processes.length > 0 ? 'processes' : 'config', '', { q: text })
+  if (hosts.includes(text)) return hrefOf('hosts', '', { q: text })
+  return hrefOf(processes[0] ? 'processes' : hosts[0] && !configs[0] ? 'hosts' : 'config', '', { q: text })
 }
 
 function GoTo(): VNode {
@@ -97,7 +98,7 @@ function GoTo(): VNode {
         onKeyDown={(event) => event.key === 'Enter' && !event.isComposing && go(event.currentTarget)}
       />
       <datalist id="names">
-        {[...names.configs, ...names.processes].map((name) => (
+        {[...names.configs, ...names.processes, ...(names.hosts ?? [])].map((name) => (
           <option value={name} />
         ))}
       </datalist>

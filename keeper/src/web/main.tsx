@@ -13,7 +13,7 @@ import { clock } from './parts/time.js'
 import { ActionDialog } from './repair/action-dialog.js'
 import { ActionContext, type Intent } from './repair/actions.js'
 import { Editor } from './repair/editor.js'
-import { choose, isLocal, redraw, settings, site } from './settings.js'
+import { isLocal, logOut, redraw, settings, site } from './settings.js'
 import { AllSites } from './sites/all-sites.js'
 import { redeemKey } from './sites/api.js'
 import { Config } from './views/config.js'
@@ -64,7 +64,7 @@ const footer = ({ data, readMs = 0 }: Live): ComponentChildren =>
       <span class="grow" />
       {data.summary.principal}
       {isLocal ? null : settings.token ? (
-        <button type="button" class="link" onClick={() => choose('token', '')}>
+        <button type="button" class="link" onClick={logOut}>
           {t('Log out')}
         </button>
       ) : (
@@ -81,7 +81,8 @@ function App(): VNode {
   const live = useLive(id, route, given)
   const { data, error, readMs } = live
   // The action whose dialog is open, if any.
-  const [intent, ask] = useState<Intent>()
+  const [intent, setIntent] = useState<Intent>()
+  const ask = (chosen: Intent): void => setIntent({ ...chosen, seenRevision: live.revision })
   // The keeper does not answer (status 0), is overloaded or fails. The page then keeps showing its last data.
   const isCutOff = error !== undefined && (error.status === 0 || error.status >= 429)
   const badge = isCutOff ? '?' : data?.summary.problems
@@ -89,9 +90,10 @@ function App(): VNode {
     document.title = visible(`${badge ? `(${badge}) ` : ''}${address.name || t(tab)} · ${site && `${site} · `}Keeper`)
   })
   useLayoutEffect(() => {
-    document.querySelector('main')?.focus()
+    // A filter leads to the first page while the user types into it.
+    if (!document.querySelector('main input:focus')) document.querySelector('main')?.focus()
     scrollTo(0, 0)
-    ask(undefined)
+    setIntent(undefined)
   }, [id, given.page, given.until])
   const content = (): ComponentChildren => {
     if (error && needsLogin(error)) return <Login error={error} />
@@ -130,7 +132,7 @@ function App(): VNode {
         {content()}
       </main>
       {footer(live)}
-      {intent && <ActionDialog key={JSON.stringify(intent)} intent={intent} onClose={() => ask(undefined)} />}
+      {intent && <ActionDialog key={JSON.stringify(intent)} intent={intent} onClose={() => setIntent(undefined)} />}
     </ActionContext.Provider>
   )
 }

@@ -41,12 +41,21 @@ export const redraw = (): void => void dispatchEvent(new Event('redraw'))
 
 export function choose(name: Setting, value: string): void {
   settings[name] = value
+  // A parameter in the address would win again at the next reload.
+  urlParameters.delete(name)
+  history.replaceState(null, '', Object.assign(new URL(location.href), { search: urlParameters }))
   try {
     storageOf(name).setItem(name, value)
   } catch {
     // A browser that forbids storage keeps the choice until the page is closed.
   }
   redraw()
+}
+
+/** Forgets the token and the unsent drafts, so that the next person at this tab gets neither. */
+export function logOut(): void {
+  choose('token', '')
+  sessionStorage.clear()
 }
 
 export const switchTime = (): void => choose('time', settings.time === 'local' ? 'utc' : 'local')

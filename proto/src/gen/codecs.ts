@@ -798,6 +798,10 @@ function readApproveAheadResponse(reader: WireReader, end: number): ApproveAhead
 }
 
 function writeAutomationRequest(writer: WireWriter, message: AutomationRequest): void {
+  if (message.orOld) {
+    writer.byte(message.orOld ? 1 : 0)
+    writer.byte(80)
+  }
   if (message.namespace?.length) {
     writer.string(message.namespace)
     writer.byte(10)
@@ -806,15 +810,17 @@ function writeAutomationRequest(writer: WireWriter, message: AutomationRequest):
 
 function readAutomationRequest(reader: WireReader, end: number): AutomationRequest__Output {
   let namespace = ''
+  let orOld = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: namespace = reader.string(); break
+      case 80: orOld = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { namespace } as AutomationRequest__Output
+  return { namespace, orOld } as AutomationRequest__Output
 }
 
 function writeAutomationView(writer: WireWriter, message: AutomationView): void {
@@ -3343,6 +3349,10 @@ function readFollowRequest(reader: WireReader, end: number): FollowRequest__Outp
 }
 
 function writeFollowView(writer: WireWriter, message: FollowView): void {
+  if (message.unchanged) {
+    writer.varint(message.unchanged >>> 0)
+    writer.varint(288)
+  }
   if (message.verdict != null) {
     const before = writer.size
     writeChangeVerdict(writer, message.verdict)
@@ -3454,6 +3464,7 @@ function readFollowView(reader: WireReader, end: number): FollowView__Output {
   const unbridged: Mutable<FollowView__Output['unbridged']> = []
   let needsRestart = 0
   let verdict: FollowView__Output['verdict'] | undefined = null
+  let unchanged = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3477,11 +3488,12 @@ function readFollowView(reader: WireReader, end: number): FollowView__Output {
       case 266: unbridged.push(readUnbridgedNode(reader, reader.inner(end))); break
       case 272: needsRestart = reader.varint(); break
       case 282: verdict = readChangeVerdict(reader, reader.inner(end)) as FollowView__Output['verdict']; break
+      case 288: unchanged = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { processes, applied, rejected, failed, away, unknown, pending, waiting, ended, enough, missing, unreachableMembers, revision, settling, written, signalled, joining, unbridged, needsRestart, verdict } as FollowView__Output
+  return { processes, applied, rejected, failed, away, unknown, pending, waiting, ended, enough, missing, unreachableMembers, revision, settling, written, signalled, joining, unbridged, needsRestart, verdict, unchanged } as FollowView__Output
 }
 
 function writeFoundChangeSet(writer: WireWriter, message: FoundChangeSet): void {
@@ -3811,6 +3823,10 @@ function readHeldName(reader: WireReader, end: number): HeldName__Output {
 }
 
 function writeHistoryEntry(writer: WireWriter, message: HistoryEntry): void {
+  if (message.approvedReason?.length) {
+    writer.string(message.approvedReason)
+    writer.varint(514)
+  }
   if (message.reverted) {
     writer.byte(message.reverted ? 1 : 0)
     writer.varint(504)
@@ -3916,6 +3932,7 @@ function readHistoryEntry(reader: WireReader, end: number): HistoryEntry__Output
   let fromRevision = '0'
   let verdict: HistoryEntry__Output['verdict'] | undefined = null
   let reverted = false
+  let approvedReason = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3939,11 +3956,12 @@ function readHistoryEntry(reader: WireReader, end: number): HistoryEntry__Output
       case 488: fromRevision = reader.uint64(); break
       case 498: verdict = readChangeVerdict(reader, reader.inner(end)) as HistoryEntry__Output['verdict']; break
       case 504: reverted = reader.boolean(); break
+      case 514: approvedReason = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { revision, author, reason, source, action, wallMs, removed, changeSet, hash, file, fileHash, approvedBy, paths, pathsTotal, fileHashes, secretChanges, diff, fromRevision, verdict, reverted } as HistoryEntry__Output
+  return { revision, author, reason, source, action, wallMs, removed, changeSet, hash, file, fileHash, approvedBy, paths, pathsTotal, fileHashes, secretChanges, diff, fromRevision, verdict, reverted, approvedReason } as HistoryEntry__Output
 }
 
 function writeHistoryRequest(writer: WireWriter, message: HistoryRequest): void {
@@ -4078,6 +4096,10 @@ function readHostsResponse(reader: WireReader, end: number): HostsResponse__Outp
 }
 
 function writeHostView(writer: WireWriter, message: HostView): void {
+  if (message.stopped) {
+    writer.varint(message.stopped >>> 0)
+    writer.byte(112)
+  }
   if (message.version?.length) {
     writer.string(message.version)
     writer.byte(106)
@@ -4144,6 +4166,7 @@ function readHostView(reader: WireReader, end: number): HostView__Output {
   const folders: Mutable<HostView__Output['folders']> = []
   let memoryBytes = '0'
   let version = ''
+  let stopped = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -4160,11 +4183,12 @@ function readHostView(reader: WireReader, end: number): HostView__Output {
       case 90: folders.push(reader.string()); break
       case 96: memoryBytes = reader.uint64(); break
       case 106: version = reader.string(); break
+      case 112: stopped = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, state, sinceMs, labels, processes, up, drainedBy, drainedMs, drainedReason, users, folders, memoryBytes, version } as HostView__Output
+  return { name, state, sinceMs, labels, processes, up, drainedBy, drainedMs, drainedReason, users, folders, memoryBytes, version, stopped } as HostView__Output
 }
 
 function writeIdentifyRequest(writer: WireWriter, message: IdentifyRequest): void {
@@ -6367,6 +6391,10 @@ function writePendingRequest(writer: WireWriter, message: PendingRequest): void 
     writer.byte(message.wholeDiff ? 1 : 0)
     writer.varint(480)
   }
+  if (message.orOld) {
+    writer.byte(message.orOld ? 1 : 0)
+    writer.byte(80)
+  }
   if (message.id?.length) {
     writer.string(message.id)
     writer.byte(18)
@@ -6380,18 +6408,20 @@ function writePendingRequest(writer: WireWriter, message: PendingRequest): void 
 function readPendingRequest(reader: WireReader, end: number): PendingRequest__Output {
   let namespace = ''
   let id = ''
+  let orOld = false
   let wholeDiff = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: namespace = reader.string(); break
       case 18: id = reader.string(); break
+      case 80: orOld = reader.boolean(); break
       case 480: wholeDiff = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { namespace, id, wholeDiff } as PendingRequest__Output
+  return { namespace, id, orOld, wholeDiff } as PendingRequest__Output
 }
 
 function writePendingResponse(writer: WireWriter, message: PendingResponse): void {
@@ -8776,6 +8806,10 @@ function readPutSecretResponse(reader: WireReader, end: number): PutSecretRespon
 }
 
 function writeReleaseRequest(writer: WireWriter, message: ReleaseRequest): void {
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(34)
+  }
   if (message.author?.length) {
     writer.string(message.author)
     writer.byte(26)
@@ -8794,17 +8828,19 @@ function readReleaseRequest(reader: WireReader, end: number): ReleaseRequest__Ou
   let name = ''
   let namespace = ''
   let author = ''
+  let reason = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: name = reader.string(); break
       case 18: namespace = reader.string(); break
       case 26: author = reader.string(); break
+      case 34: reason = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, namespace, author } as ReleaseRequest__Output
+  return { name, namespace, author, reason } as ReleaseRequest__Output
 }
 
 function writeReleaseResponse(writer: WireWriter, message: ReleaseResponse): void {
@@ -9320,6 +9356,10 @@ function readRolloutList(reader: WireReader, end: number): RolloutList__Output {
 }
 
 function writeRolloutsRequest(writer: WireWriter, message: RolloutsRequest): void {
+  if (message.orOld) {
+    writer.byte(message.orOld ? 1 : 0)
+    writer.byte(80)
+  }
   if (message.withWatches) {
     writer.byte(message.withWatches ? 1 : 0)
     writer.byte(24)
@@ -9338,17 +9378,19 @@ function readRolloutsRequest(reader: WireReader, end: number): RolloutsRequest__
   let namespace = ''
   let target = ''
   let withWatches = false
+  let orOld = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: namespace = reader.string(); break
       case 18: target = reader.string(); break
       case 24: withWatches = reader.boolean(); break
+      case 80: orOld = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { namespace, target, withWatches } as RolloutsRequest__Output
+  return { namespace, target, withWatches, orOld } as RolloutsRequest__Output
 }
 
 function writeRolloutView(writer: WireWriter, message: RolloutView): void {

@@ -5918,6 +5918,10 @@ export const descriptor: object = {
          "type": "ChangeVerdict",
          "id": 62
         },
+        "approvedReason": {
+         "type": "string",
+         "id": 64
+        },
         "reverted": {
          "type": "bool",
          "id": 63
@@ -5969,6 +5973,10 @@ export const descriptor: object = {
         "author": {
          "type": "string",
          "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
         }
        }
       },
@@ -6802,6 +6810,10 @@ export const descriptor: object = {
         "withWatches": {
          "type": "bool",
          "id": 3
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -7825,6 +7837,10 @@ export const descriptor: object = {
         "verdict": {
          "type": "ChangeVerdict",
          "id": 35
+        },
+        "unchanged": {
+         "type": "uint32",
+         "id": 36
         }
        }
       },
@@ -8204,6 +8220,10 @@ export const descriptor: object = {
          "requestType": "VerdictRequest",
          "responseType": "PublishResult"
         },
+        "PlanApproval": {
+         "requestType": "VerdictRequest",
+         "responseType": "PublishResult"
+        },
         "ApproveAhead": {
          "requestType": "VerdictRequest",
          "responseType": "ApproveAheadResponse"
@@ -8232,6 +8252,10 @@ export const descriptor: object = {
         "id": {
          "type": "string",
          "id": 2
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         },
         "wholeDiff": {
          "type": "bool",
@@ -9149,6 +9173,10 @@ export const descriptor: object = {
         "version": {
          "type": "string",
          "id": 13
+        },
+        "stopped": {
+         "type": "uint32",
+         "id": 14
         }
        }
       },
@@ -10419,6 +10447,10 @@ export const descriptor: object = {
         "namespace": {
          "type": "string",
          "id": 1
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },

@@ -64,6 +64,7 @@ export interface Methods {
   control: {
     Pending: { kind: 'unary'; request: import('./keeper/v1/PendingRequest.js').PendingRequest; response: import('./keeper/v1/PendingResponse.js').PendingResponse__Output }
     Approve: { kind: 'unary'; request: import('./keeper/v1/VerdictRequest.js').VerdictRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
+    PlanApproval: { kind: 'unary'; request: import('./keeper/v1/VerdictRequest.js').VerdictRequest; response: import('./keeper/v1/PublishResult.js').PublishResult__Output }
     ApproveAhead: { kind: 'unary'; request: import('./keeper/v1/VerdictRequest.js').VerdictRequest; response: import('./keeper/v1/ApproveAheadResponse.js').ApproveAheadResponse__Output }
     Reject: { kind: 'unary'; request: import('./keeper/v1/VerdictRequest.js').VerdictRequest; response: import('./keeper/v1/PendingSet.js').PendingSet__Output }
     ChangeSets: { kind: 'unary'; request: import('./keeper/v1/ChangeSetsRequest.js').ChangeSetsRequest; response: import('./keeper/v1/ChangeSetsResponse.js').ChangeSetsResponse__Output }

@@ -13,6 +13,7 @@ import { limits } from '../../base/limits.js'
 import { authorOf } from '../../client/git/author.js'
 import { storedName } from '../../client/stored-name.js'
 import { verdictWord } from '../../client/verdict-text.js'
+import { approvalText } from '../../model/history.js'
 import { type Context, withContext } from '../context.js'
 import { COUNT_MAX, parseRevision, parseWhole } from '../input/arguments.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
@@ -89,7 +90,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
     // The rollout of a secret writes a revision of its own, which has no other change.
     if (secretChanges.some((change) => change.revision === revision)) return ofSecrets
     const action = entry.removed ? 'removed' : entry.action
-    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry.reason, entry.approvedBy))
+    const cells = cellsOf({ ...entry, action }, entry.source, reasonText(entry))
     const rest = wholeDiffCommand(request.name, entry.fromRevision, revision)
     const below = request.diff ? plainLines(changeLines(output, entry, rest), 4) : []
     return [...ofSecrets, { cells: [...cells, ...used.cells(revision)], below }]
@@ -151,7 +152,7 @@ function printChangeSets(output: Output, { sets, oldSinceMs }: ChangeSetsRespons
     set.source,
     set.secret ? secretText(set.secret) : briefList([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
     verdictCell(set.verdict),
-    reasonText(set.reason, set.approvedBy),
+    reasonText(set),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'VERDICT', 'REASON']
   const below = sets.map(({ deltas, revision }) => deltas.flatMap((delta) => deltaLines(output, delta, revision)))
@@ -168,8 +169,8 @@ function deltaLines(output: Output, delta: ConfigDelta__Output, revision: string
   return [`    ${name} ${kind}`, ...plainLines(lines, 6)]
 }
 
-const reasonText = (reason: string, approvedBy: string): string =>
-  approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`
+const reasonText = (set: Record<'reason' | 'approvedBy' | 'approvedReason', string>): string =>
+  [set.reason, set.approvedBy && approvalText(set.approvedBy, set.approvedReason)].filter(Boolean).join(' · ')
 
 interface RollbackOptions extends WaitOptions, GuardOptions {
   to: string

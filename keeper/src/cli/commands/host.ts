@@ -4,6 +4,7 @@ import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { membersIfKnown } from '../../client/fleet.js'
 import { authorOf } from '../../client/git/author.js'
+import { drainState } from '../../model/drain.js'
 import { labelText } from '../../model/selector.js'
 import { versionGroups } from '../../model/versions.js'
 import { type Context, withContext } from '../context.js'
@@ -74,7 +75,7 @@ const changeCommand = (verb: string, description: string, result: string): Comma
 const drainedText = (host: HostView__Output): string =>
   host.drainedBy &&
   oneLine(
-    `drained ${ago(Number(host.drainedMs), Date.now())} by ${host.drainedBy}${host.drainedReason && `: ${host.drainedReason}`}`,
+    `${drainState(host)} ${ago(Number(host.drainedMs), Date.now())} by ${host.drainedBy}${host.drainedReason && `: ${host.drainedReason}`}`,
   )
 
 /** Describes the safety brake, which stops Keeper from replacing processes in doubtful cases such as a mass outage. */

@@ -11,14 +11,15 @@ export const releaseCommand = (): Command =>
   new Command('release')
     .description('End the hold that a rollback, an undo or an edit put on a config')
     .argument('<name>', 'a config, such as push/room; or the id of a change, for all holds from it or from its undo')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', '\nExamples:\n  keeper release push/room\n  keeper release 7c1d90e24b6a-1 --site all')
-    .action(withContext<object, [string]>(release, { atSites: { heading: 'RESULT' } }))
+    .action(withContext<{ reason: string }, [string]>(release, { atSites: { heading: 'RESULT' } }))
 
-async function release(context: Context, [given]: [string]): Promise<undefined> {
+async function release(context: Context, [given]: [string], { reason }: { reason: string }): Promise<undefined> {
   const { client, output, namespace } = context
   const ofChange = CHANGE_ID.test(given) ? await heldBy(context, given) : []
   for (const name of ofChange.length > 0 ? ofChange : [await storedName(context, given)]) {
-    const { released } = await client.call('configs', 'Release', { name, namespace, author: await authorOf() })
+    const { released } = await client.call('configs', 'Release', { name, namespace, reason, author: await authorOf() })
     if (output.json) output.value({ name, released })
     else if (released)
       output.line(`${name} released: its source may change it again; a watched folder tries its last edit at once`)

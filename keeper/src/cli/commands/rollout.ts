@@ -92,7 +92,7 @@ const promoteCommand = (): Command =>
   waitingOptions(new Command('promote'))
     .description('Skip the remaining steps: send the change set to all processes of all its roles now')
     .argument('<role|revision>', TARGET)
-    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', '\nExamples:\n  keeper rollout promote push/room\n  keeper rollout promote r51 --wait')
     .action(withContext<WaitOptions & { reason: string }, [string]>(promote))
 

@@ -35,7 +35,7 @@ interface Target {
 
 /** Nothing else of the browser's request goes on, and so neither its token nor its cookies. */
 const requestHeaders = ['content-type', 'content-length', 'if-none-match']
-const responseHeaders = ['content-length', 'etag', 'date', 'keeper-read-ms', 'retry-after']
+const responseHeaders = ['content-length', 'etag', 'date', 'keeper-read-ms', 'keeper-revision', 'retry-after']
 
 const picked = ({ headers }: IncomingMessage, names: readonly string[]): OutgoingHttpHeaders =>
   Object.fromEntries(names.flatMap((name) => (headers[name] === undefined ? [] : [[name, headers[name]]])))

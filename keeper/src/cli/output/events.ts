@@ -1,9 +1,10 @@
 /** Prints the events of the client. */
 
 import { briefList } from '../../base/brief-list.js'
-import { summary, unfinishedText } from '../../client/summary.js'
 import type { ClientEvent, Notify } from '../../client/types.js'
+import { unfinishedText } from '../../client/unfinished-text.js'
 import { lackingText } from '../../model/commits.js'
+import { summary } from '../../model/wait-summary.js'
 import type { Output } from './output.js'
 import { printDiagnostics } from './published.js'
 import { showRollouts } from './rollout-view.js'

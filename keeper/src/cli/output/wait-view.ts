@@ -2,8 +2,8 @@
 
 import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
 import { oneLine } from '../../base/one-line.js'
-import { headline } from '../../client/summary.js'
 import { pathOf } from '../../model/process.js'
+import { headline } from '../../model/wait-summary.js'
 import { counted } from './counted.js'
 import { deliveryAdvice } from './delivery.js'
 import { type Output, paint } from './output.js'

@@ -184,6 +184,7 @@ export const table: Readonly<Record<string, Rule>> = {
   },
   'Control.Pending': { needs: ['read'], show: views.pending },
   'Control.Approve': { needs: ['approve'], show: views.published },
+  'Control.PlanApproval': { needs: ['read'], show: views.published },
   'Control.ApproveAhead': { needs: ['approve'] },
   'Control.Reject': { needs: ['approve'] },
   'Control.ChangeSets': { needs: ['read'], show: views.changeSets },

@@ -64,6 +64,7 @@ type Requested = Pick<ChangeRequest, 'namespace' | 'principal' | 'rights' | 'req
 export interface ReleaseRequest extends Requested {
   readonly name: string
   readonly author?: string
+  readonly reason?: string
 }
 
 export interface DecisionRequest extends Requested {
@@ -71,6 +72,7 @@ export interface DecisionRequest extends Requested {
   readonly id: string
   /** As `Decision.stops`. */
   readonly stop?: boolean
+  readonly dryRun?: boolean
   readonly author: string
   readonly reason: string
 }

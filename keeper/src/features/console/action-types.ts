@@ -1,6 +1,6 @@
 /** The JSON types of the console's actions: the changes that a user makes from the web page. */
 
-import type { ChangeVerdict__Output, Diagnostic__Output, PathChange__Output } from '@keeper/proto'
+import type { ChangeVerdict__Output, Diagnostic__Output, PathChange__Output, RolloutView__Output } from '@keeper/proto'
 import type { Difference } from '../../model/difference.js'
 import type { Problem } from '../../model/records/problem.js'
 import type { TouchGroup } from '../../model/touches/kinds.js'
@@ -37,6 +37,8 @@ export interface ActionRequest {
   readonly requestId?: string | undefined
   /** For a rollback: the revision to go back to. For an edit and its plan: the revision that was edited. */
   readonly revision?: number | undefined
+  /** The `revision` of the preview or view that was confirmed. The action is refused if its subject is newer. */
+  readonly seenRevision?: number | undefined
   readonly count?: number | undefined
   /** The file of an edit, and its new text. */
   readonly path?: string | undefined
@@ -64,6 +66,8 @@ export type ShownDiagnostic = Diagnostic__Output
 
 /** The predicted effect of a change. */
 export interface Plan {
+  /** The store's revision, for `seenRevision`. */
+  readonly revision?: number
   /** Why the change would be refused; empty if it would be accepted. */
   readonly refusal: string
   readonly diagnostics: readonly ShownDiagnostic[]
@@ -82,6 +86,10 @@ export interface Plan {
   readonly touches?: readonly TouchGroup[]
   /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
+  /** For the approval of a running rollout: its roles, whose remaining steps are skipped. */
+  readonly promoted?: readonly Pick<RolloutView__Output, 'role' | 'step' | 'steps' | 'have' | 'processes'>[]
+  /** For an undo: the processes that have hung since the change. They apply the undo only after a restart. */
+  readonly hung?: readonly string[]
 }
 
 /** One source file of a live config. */
@@ -97,9 +105,13 @@ export interface LiveFile {
 export interface Arrival {
   /** The kind of change, as the history names it: `edit`, `undo`, … */
   readonly action: string
+  /** The line of `--wait`, such as `38/40 applied, 2 rejected`. */
+  readonly summary?: string
   readonly processes: number
   /** The number of processes that have applied the change and pass their health checks. */
   readonly applied: number
+  /** The applied processes that the change does not touch. */
+  readonly unchanged?: number
   readonly failed: number
   /** Applied processes whose file was written, without evidence that the program uses it. */
   readonly unconfirmed: number

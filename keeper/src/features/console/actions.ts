@@ -136,8 +136,8 @@ export const actions: Readonly<Record<ActionName, Action>> = {
   release: {
     needs: ['login', 'target'],
     permits: on(itself, 'undo'),
-    run: async ({ client }, { target }) => ({
-      changed: (await client.call('configs', 'Release', { name: target, author })).released,
+    run: async ({ client }, { target, reason }) => ({
+      changed: (await client.call('configs', 'Release', { name: target, author, reason })).released,
     }),
   },
   approve: {
@@ -230,6 +230,7 @@ export function readActionRequest(body: unknown, action: Action): ActionRequest 
     reason: text('reason').trim(),
     requestId: text('requestId').trim() || undefined,
     allowLongPause: given('allowLongPause') === true,
+    ...(given('seenRevision') !== '' && { seenRevision: whole('seenRevision', 1) }),
     ...(action.needs.includes('revision') && { revision: whole('revision', 1) }),
     ...(action.needs.includes('count') && { count: whole('count', 0) }),
     ...(action.needs.includes('text') && { path: text('path'), text: text('text', limits.consoleEditBytesMax) }),

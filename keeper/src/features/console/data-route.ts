@@ -1,6 +1,6 @@
 /** Serves the console's JSON at `/v1/console/…`: live views (long polls), details (plain GETs) and actions (POSTs). */
 
-import { createHash } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
@@ -62,7 +62,7 @@ export class DataRoute implements Route {
     const readings = (): Readings<Overview> =>
       new Readings({
         clock: platform.clock,
-        revision: () => platform.member.store.revision('system'),
+        revision: () => this.#revision(),
         // The handlers go through all processes and configs, also for a caller that may see few of them.
         rowsOf: ({ facts: { status, ledger, events, processes, fleet, rollouts } }) =>
           status.configs +
@@ -106,7 +106,7 @@ export class DataRoute implements Route {
         ...view.of(overview, query),
       })
       const etag = `"${createHash('sha256').update(body).digest('base64url')}"`
-      const headers = { ...noStore, etag, 'keeper-read-ms': overview.facts.nowMs }
+      const headers = { ...noStore, etag, 'keeper-read-ms': overview.facts.nowMs, 'keeper-revision': overview.revision }
       if (!knownTags(request).includes(etag)) return valueAnswer(body, headers)
       // Overviews are cached, so the same object means that nothing has been read since.
       for (const seen = overview; overview === seen; overview = await this.#overview(exchange, view.depth)) {
@@ -132,7 +132,8 @@ export class DataRoute implements Route {
         'E_PERMISSION',
         'the console does this only after a login: set up access, or use the command line',
       )
-    const result = await action.run(this.#contextOf({ ...exchange, requestId: asked.requestId }), asked)
+    const { seenRevision, requestId = seenRevision ? randomUUID() : undefined } = asked
+    const result = await action.run(this.#contextOf({ ...exchange, requestId, seenRevision }), asked)
     // A plan changes nothing. After any other action the page must see the new state at once.
     if (!result.plan) for (const readings of Object.values(this.#readings)) readings.refill()
     return valueAnswer(jsonOf(result), noStore)
@@ -146,9 +147,14 @@ export class DataRoute implements Route {
       rights,
       query,
       nowMs: this.#platform.clock.wall(),
+      revision: this.#revision(),
       editing: this.#editing,
       overview: () => this.#overview(exchange),
     }
+  }
+
+  #revision(): number {
+    return this.#platform.member.store.revision('system')
   }
 
   /** Returns the caller's principal; empty if the caller has not logged in. */
@@ -168,7 +174,7 @@ export class DataRoute implements Route {
         late.abort(new KeeperError('E_TIMEOUT', 'the other keepers did not answer in time')),
       )
       const client = new Client(this.#calls, { rights, signal: late.signal }, namespace)
-      return overviewOf(await readFacts(client, clock.wall(), depth).finally(cancel))
+      return overviewOf(await readFacts(client, clock.wall(), depth).finally(cancel), this.#revision())
     }
     return this.#readings[depth].get(JSON.stringify([namespace, rights.readScope()]), read, rights.principal)
   }

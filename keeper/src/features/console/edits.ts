@@ -6,6 +6,7 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { pathOf } from '../../model/process.js'
 import { roleFileName } from '../../model/role.js'
+import { headline, NO_PROCESS } from '../../model/wait-summary.js'
 import { changeOf } from './changes.js'
 import type { ReportedProcess } from './processes.js'
 import { oneOf, required, wholeNumber } from './query.js'
@@ -66,10 +67,7 @@ export async function scale(
   return edit(context, { target, revision: Number(files[0]?.revision), path, text, reason }, dryRun)
 }
 
-type Planned = Pick<Plan, 'deltas'> &
-  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'touches' | 'secret'>>
-
-export const planOf = ({ deltas, status, diagnostics = [], parked, touches, secret }: Planned): Plan => ({
+export const planOf = ({ deltas, status, diagnostics, parked, touches, secret }: PublishResult__Output): Plan => ({
   ...(secret && { secret: secret.name }),
   refusal: status?.message ?? '',
   diagnostics,
@@ -80,25 +78,34 @@ export const planOf = ({ deltas, status, diagnostics = [], parked, touches, secr
   guards: parked?.guards ?? [],
 })
 
-export const preview = (context: RequestContext<'preview'>): Promise<Plan> => dryRunOf(context).then(planOf)
-
-async function dryRunOf(context: RequestContext<'preview'>): Promise<Planned> {
-  const { client, query, overview } = context
+export async function preview(context: RequestContext<'preview'>): Promise<Plan> {
+  const { client, query, revision, overview } = context
   const target = required(query, 'target')
   const action = oneOf(query, 'action', ['undo', 'approve', 'rollback', 'scale']) ?? 'undo'
-  if (action === 'undo') return client.call('changes', 'PlanUndo', { changeSet: target })
+  const planned = async (dryRun: Promise<PublishResult__Output>): Promise<Plan> => ({
+    ...planOf(await dryRun),
+    revision,
+  })
   if (action === 'rollback')
-    return client.call('changes', 'PlanRollback', { name: target, toRevision: wholeNumber(query, 'revision') })
-  if (action === 'scale') return scale(context, { target, reason: '', count: wholeNumber(query, 'count') }, true)
-  // The remaining action is `approve`. Its target is a rollout (`r44`) or the id of a parked change set.
-  const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
-  if (rollout) return { deltas: rollout.names.map((name) => ({ name, kind: 'changed', paths: [] })) }
-  const [parked] = (await client.call('control', 'Pending', { id: target })).sets
-  return { deltas: parked?.deltas ?? [], touches: parked?.touches ?? null }
+    return planned(client.call('changes', 'PlanRollback', { name: target, toRevision: wholeNumber(query, 'revision') }))
+  if (action === 'scale')
+    return planned(scale(context, { target, reason: '', count: wholeNumber(query, 'count') }, true))
+  if (action === 'undo') {
+    const plan = await planned(client.call('changes', 'PlanUndo', { changeSet: target }))
+    const hung = (await overview()).facts.problems
+      .filter(({ kind, suspects }) => kind === 'blocked' && suspects.some((one) => `r${one.revision}` === target))
+      .flatMap(({ processes }) => processes)
+    return { ...plan, hung }
+  }
+  const plan = await planned(client.call('control', 'PlanApproval', { id: target }))
+  const { rollouts: promoted } = await client.call('rollouts', 'List', { target })
+  // The rollout has the counts of processes, and its past deltas have none.
+  return promoted[0] ? { ...plan, promoted, deltas: plan.deltas.map(({ reaches: _, ...delta }) => delta) } : plan
 }
 
 /** The arrival of a secret that no config names. */
 const noArrivals = {
+  summary: NO_PROCESS,
   processes: 0,
   applied: 0,
   failed: 0,
@@ -146,8 +153,10 @@ export async function arrival({ client, query, overview }: RequestContext<'arriv
   const hung = new Set(blocked.flatMap(({ row }) => (row.deployed ? row.path : [])))
   return {
     action: set?.action ?? '',
+    summary: headline(view),
     processes,
     applied,
+    unchanged: view.unchanged,
     failed: view.rejected + view.failed + (settling?.unhealthy ?? 0),
     unconfirmed: view.written + view.signalled,
     skipped: settling?.skippedCount ?? 0,

@@ -18,11 +18,13 @@ import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type VersionGroup, versionGroups } from '../../model/versions.js'
 import { type Client, withNumbers } from './client.js'
-import type { ShownRollout, TimelineEvent } from './types.js'
+import type { ListName, ShownRollout, TimelineEvent } from './types.js'
 
 /** The gRPC responses from which all live views are computed. */
 export interface Facts {
   readonly nowMs: number
+  /** The lists that could not be read. They are empty here. */
+  readonly unknown: readonly ListName[]
   readonly status: StatusResponse__Output
   readonly members: readonly MemberStatus__Output[]
   readonly versions: readonly VersionGroup[]
@@ -57,8 +59,6 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
   }
   const ask = async <Answer>(isPossible: boolean, call: () => Promise<Answer>): Promise<Answer | undefined> =>
     isPossible ? call().catch(failed) : undefined
-  // The gRPC decoder gives 64-bit integers as strings. '0' means that there is a leader.
-  const hasLeader = status.noLeaderSinceMs === '0'
   // Roles and samples exist only in the default namespace.
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
   const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet, listed] = await Promise.all([
@@ -66,16 +66,22 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
     ask(depth === 'whole', () => client.call('operations', 'List', { orOld: true, withReaders: true })),
     ask(depth === 'whole', () => client.call('configs', 'Ledger', { orOld: true })),
     client.events(0, limits.consoleRecentEvents).catch(failed),
-    ask(hasLeader && hasRoles, () => client.call('operations', 'Automation', {})),
-    ask(hasLeader, () => client.call('control', 'Pending', {})),
+    ask(hasRoles, () => client.call('operations', 'Automation', { orOld: true })),
+    ask(true, () => client.call('control', 'Pending', { orOld: true })),
     ask(true, () => client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges, orOld: true })),
-    ask(hasLeader && hasRoles, () => client.call('rollouts', 'List', {})),
+    ask(hasRoles, () => client.call('rollouts', 'List', { orOld: true })),
     ask(hasRoles, () => client.call('deploy', 'Hosts', { orOld: true })),
     ask(true, () => client.call('problems', 'List', {})),
   ])
   const incomplete = unread.slice(0, 1).map((reason) => problemOf('unread', status.memberName, { reason }))
+  const lists = {
+    pending,
+    ...(depth === 'whole' && { processes: list, ledger }),
+    ...(hasRoles && { rollouts, hosts: fleet }),
+  }
   return {
     nowMs,
+    unknown: Object.entries(lists).flatMap(([name, answer]) => (answer ? [] : (name as ListName))),
     status,
     members: members?.members ?? [],
     versions: versionGroups(members, fleet?.hosts),

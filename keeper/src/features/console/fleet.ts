@@ -77,6 +77,10 @@ export function hostList({ facts, processes }: Fleet, query: Query<'hosts'>): Li
     processes.filter(({ row }) => row.deployed && row.health === 'unknown'),
     ({ row }) => row.host,
   )
+  const stuck = groupBy(
+    facts.problems.filter(({ kind }) => kind === 'drain-stuck'),
+    ({ subject }) => subject,
+  )
   const all = (fleet?.hosts ?? []).map(
     ({ name, state, labels, processes, up, drainedBy, drainedReason, ...host }): HostRow => {
       const here = sampled.get(name) ?? []
@@ -88,6 +92,8 @@ export function hostList({ facts, processes }: Fleet, query: Query<'hosts'>): Li
         processes,
         up,
         unknown: unknown.get(name)?.length ?? 0,
+        stopped: host.stopped,
+        stuck: stuck.get(name)?.reduce((total, { count }) => total + count, 0) ?? 0,
         drainedBy,
         drainedReason,
         version: host.version,

@@ -28,6 +28,8 @@ import type {
 /** The state of the keeper cluster (`facts`), and the lists that several views derive from it. */
 export interface Overview {
   readonly facts: Facts
+  /** The store's revision when the facts had been read. */
+  readonly revision: number
   /** Sorted by path, as are `rows`. */
   readonly processes: readonly ReportedProcess[]
   readonly rows: readonly ProcessRow[]
@@ -36,12 +38,13 @@ export interface Overview {
   readonly problems: readonly ShownProblem[]
 }
 
-export function overviewOf(facts: Facts): Overview {
+export function overviewOf(facts: Facts, revision: number): Overview {
   const all = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
   const processes = all.filter(({ row }) => row.role !== AGENT_ROLE)
   const agents = all.filter(({ row }) => row.role === AGENT_ROLE)
   return {
     facts,
+    revision,
     processes,
     agents,
     rows: processes.map(({ row }) => row),
@@ -81,6 +84,7 @@ export const summaryOf = ({ facts, problems }: Overview, principal: string, hasA
   keeper: facts.status.memberName,
   cluster: facts.status.clusterId,
   oldSinceMs: Number(facts.status.noLeaderSinceMs),
+  unknown: facts.unknown,
   version: facts.status.version,
   problems: problems.length,
   hasAccessFile,
@@ -231,6 +235,7 @@ function oneProcess({ facts, processes, agents }: Overview, query: Query<'proces
     matches: matches.map(({ row }) => row),
     problems: only ? problemsOfProcess(facts, only) : [],
     configs: only?.ledger.map(ledgerRow) ?? [],
+    isHostDrained: facts.fleet?.hosts.some((host) => host.name === only?.row.host && host.drainedBy) === true,
   }
 }
 
@@ -319,5 +324,6 @@ function names({ facts, rows }: Overview, { q }: Query<'names'>): LiveViews['nam
       .filter(searchFor(q))
       .sort((a, b) => a.length - b.length)
       .slice(0, 10)
-  return { configs: shortest([...configs]), processes: shortest(rows.map(({ path }) => path)) }
+  const hosts = shortest(facts.fleet?.hosts.map(({ name }) => name) ?? [])
+  return { configs: shortest([...configs]), processes: shortest(rows.map(({ path }) => path)), hosts }
 }

@@ -11,6 +11,8 @@ export interface RequestContext<Route extends RouteName = RouteName> {
   readonly rights: Rights
   readonly query: Query<Route>
   readonly nowMs: number
+  /** The store's revision when the request arrived. */
+  readonly revision: number
   readonly editing: Editing
   readonly overview: () => Promise<Overview>
 }

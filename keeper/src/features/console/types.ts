@@ -20,12 +20,16 @@ export type { Change }
 export type HealthClass = 'wrong' | 'unknown' | 'change' | 'idle' | 'fine'
 export type Counts = Record<HealthClass, number>
 
+export type ListName = 'processes' | 'ledger' | 'rollouts' | 'pending' | 'hosts'
+
 /** Part of every live view. */
 export interface Summary {
   readonly keeper: string
   readonly cluster: string
   /** The time since which the keeper has had no quorum, so that its data may be stale. 0 if it has a quorum. */
   readonly oldSinceMs: number
+  /** The lists that the keeper could not read. The view has them as empty. */
+  readonly unknown?: readonly ListName[]
   readonly version: string
   readonly problems: number
   readonly hasAccessFile: boolean
@@ -220,6 +224,9 @@ export interface HostRow {
   readonly up: number
   /** The number of its processes with unknown health. */
   readonly unknown: number
+  readonly stopped?: number
+  /** The number of its processes that cannot leave although it is drained. */
+  readonly stuck?: number
   readonly drainedBy: string
   readonly drainedReason: string
   readonly memoryBytes: number
@@ -268,6 +275,7 @@ export interface LiveViews {
     readonly matches: readonly ProcessRow[]
     readonly problems: readonly ShownProblem[]
     readonly configs: readonly LedgerRow[]
+    readonly isHostDrained?: boolean
   }
   readonly config: {
     readonly progress: ConfigProgress
@@ -286,7 +294,7 @@ export interface LiveViews {
     readonly unfinished: readonly ConfigProgress[]
     readonly parked: readonly ParkedSet[]
   }
-  readonly names: { readonly configs: readonly string[]; readonly processes: readonly string[] }
+  readonly names: Readonly<Record<'configs' | 'processes', readonly string[]>> & { readonly hosts?: readonly string[] }
 }
 
 export interface HistoryEntry extends Authored {
@@ -295,6 +303,8 @@ export interface HistoryEntry extends Authored {
   readonly source: string
   readonly file: string
   readonly removed: boolean
+  readonly approvedBy: string
+  readonly approvedReason?: string
   readonly verdict?: ChangeVerdict__Output | null
 }
 

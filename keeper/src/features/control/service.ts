@@ -141,8 +141,8 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
         }),
       }
     }),
-    Automation: calls.unary(async (_request, caller) => {
-      await member.linearizableRead({ signal: caller.signal })
+    Automation: calls.unary(async ({ orOld }, { signal }) => {
+      await context.quorum.read({ orOld, signal })
       return automationView(context)
     }),
     SetPaused: calls.unary(async (request, caller) => {

@@ -52,7 +52,7 @@ export class RoleDraft {
   }
 
   /** Records why the next step of the instance cannot happen yet. */
-  wait({ path }: DeployedInstance, why: string, more: Pick<Wait, 'isBlocked' | 'fault'> = {}): void {
+  wait({ path }: DeployedInstance, why: string, more: Pick<Wait, 'isBlocked' | 'fault' | 'stuckOn'> = {}): void {
     this.#plan.waits.set(path, { why, isBlocked: false, ...more })
   }
 

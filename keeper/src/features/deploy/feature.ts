@@ -3,10 +3,10 @@ import type { PlacementView } from '@keeper/proto'
 import { services } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { instanceOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE, isSilent } from '../../model/records/deploy.js'
 import type { Crowding } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Wait } from '../../model/verdict/types.js'
 import { agentTooOld, outdatedOf } from '../../model/versions.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
@@ -30,8 +30,8 @@ import { hostWarnings } from './warnings.js'
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
   readonly agents: Agents
-  /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
-  blockedWaysBack(): ReadonlyMap<string, string>
+  /** On the leader: by instance path, why its next step must wait. */
+  waits(): ReadonlyMap<string, Wait>
   /** On the leader: by role, how its processes are closer together than `place.apart` would place them. */
   crowdedRoles(): ReadonlyMap<string, Crowding>
   /** The resource usage of a host's processes, by path. Rejects like `agents.ask`. */
@@ -57,12 +57,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   }
   return {
     deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
-    blockedWaysBack: () =>
-      new Map(
-        [...(scheduler.current?.waits ?? [])].flatMap(([path, { isWayBack, isBlocked, why, cause = why }]) =>
-          isWayBack && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
-        ),
-      ),
+    waits: () => scheduler.current?.waits ?? new Map(),
     crowdedRoles: () => scheduler.current?.crowded ?? new Map(),
     agents: {
       agentOf,

@@ -153,7 +153,9 @@ export class RolePlanner {
     if (!('why' in choice)) this.#draft.move(instance, { why, movesTo: choice.host })
     else if (choice.isPending) this.#draft.wait(instance, `${why}: ${choice.why}`)
     else {
-      this.#draft.wait(instance, `it cannot leave ${instance.placement.host}: ${choice.why}`)
+      const { host } = instance.placement
+      const stuckOn = this.#fleet.hosts.get(host)?.drained && !instance.stopped ? host : undefined
+      this.#draft.wait(instance, `it cannot leave ${host}: ${choice.why}`, { stuckOn })
       this.#updates.plan(instance)
     }
   }

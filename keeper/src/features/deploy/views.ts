@@ -32,12 +32,13 @@ export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
       isShown(ability?.bindings?.find((one) => one.kind === kind && one.name === name)?.roles),
     )
   const hosts = new Map([...fleet.hosts].filter(([name]) => isShown(fleet.rightsOf?.(name).on)))
-  const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
+  const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0, stopped: 0 }]))
   for (const instance of [...instances.values()].flat()) {
     const count = counts.get(instance.placement?.host ?? '')
     // A job between two runs (`isDue` is false) has no process, so it is not counted.
     if (!count || instance.placement?.job?.isDue === false || !rights.may('read', instance.path)) continue
     count.processes++
+    count.stopped += Number(stateOf(instance, fleet.hosts) === 'stopped')
     count.up += Number(isUp(instance, healthIn(fleet, instance)))
   }
   return {

@@ -22,7 +22,7 @@ function cluster() {
   const sources = {
     profiles: { refusal: () => 'off' },
     rollouts: () => ({}),
-    blockedWaysBack: () => new Map(),
+    waits: () => new Map(),
     crowdedRoles: () => new Map(),
     accessWarnings: none,
     bridgeFaults: none,

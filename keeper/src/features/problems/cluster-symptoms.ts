@@ -33,7 +33,7 @@ const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused',
 
 const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as const
 
-type Sources = Pick<ProblemSources, 'rollouts' | 'blockedWaysBack' | 'crowdedRoles' | 'accessWarnings' | 'bridgeFaults'>
+type Sources = Pick<ProblemSources, 'rollouts' | 'waits' | 'crowdedRoles' | 'accessWarnings' | 'bridgeFaults'>
 
 export class ClusterSymptoms {
   readonly #actor: Actor
@@ -85,6 +85,7 @@ export class ClusterSymptoms {
       ...this.#ofFenced(),
       ...this.#ofStuck(),
       ...this.#ofWaysBack(),
+      ...this.#ofDrains(),
       ...this.#ofCrowded(),
       ...this.#changes,
       ...this.#ofBridge(),
@@ -199,7 +200,11 @@ export class ClusterSymptoms {
   /** A running rollout reports the same budget itself. */
   #ofWaysBack(): Symptom[] {
     const { member, clock } = this.#actor
-    const blocked = this.#sources.blockedWaysBack()
+    const blocked = new Map(
+      [...this.#sources.waits()].flatMap(([path, { isWayBack, isBlocked, why, cause = why }]) =>
+        isWayBack && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
+      ),
+    )
     const now = clock.monotonic()
     this.#blockedAt = new Map(Array.from(blocked.keys(), (role) => [role, this.#blockedAt.get(role) ?? now]))
     return [...blocked].flatMap(([role, reason]) => {
@@ -214,6 +219,12 @@ export class ClusterSymptoms {
         count: 0,
       }
     })
+  }
+
+  #ofDrains(): Symptom[] {
+    return [...this.#sources.waits()].flatMap(([process, { stuckOn: subject, why: reason }]) =>
+      subject ? { kind: 'drain-stuck', subject, role: roleOf(process), process, reason } : [],
+    )
   }
 
   #ofCrowded(): Symptom[] {

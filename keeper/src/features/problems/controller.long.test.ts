@@ -27,7 +27,7 @@ function lead(shop = makeShop(), symptoms = [], startMs = 1e12, rows = []) {
       profiles: { refusal: () => 'off' },
       vacantSlots: () => [],
       rollouts: () => ({}),
-      blockedWaysBack: () => new Map(),
+      waits: () => new Map(),
       crowdedRoles: () => new Map(),
       accessWarnings: () => [],
       bridgeFaults: () => [],

@@ -1,6 +1,7 @@
 import type { BridgeFault } from '../../model/bridge.js'
 import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Crowding, Problem, ProblemFacts } from '../../model/records/problem.js'
+import type { Wait } from '../../model/verdict/types.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
@@ -50,8 +51,8 @@ export interface ProblemSources extends MemberSources {
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and how long it has been blocked. */
   rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>
-  /** On the leader: by role, why processes that run a change which was taken back cannot restart. */
-  blockedWaysBack(): ReadonlyMap<string, string>
+  /** On the leader: by instance path, why the scheduler delays its next step. */
+  waits(): ReadonlyMap<string, Wait>
   /** On the leader: by role, how its processes are closer together than `place.apart` would place them. */
   crowdedRoles(): ReadonlyMap<string, Crowding>
   undoState(namespace: string, revision: number): UndoState

@@ -18,10 +18,11 @@ import type { Actor } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
 import { type LeaderView, type RolloutProgress, UNKNOWN_RATE } from './role-watch.js'
 import { isAcceptable, listWatches, type WatchProgressOf, writeAccepted } from './watches.js'
 
-export interface ServiceContext extends Actor {
+export interface ServiceContext extends Actor, Pick<Platform, 'quorum'> {
   /** Returns the leader's view of the progress, keyed by `ROLLOUT_ID ROLE`; empty if it does not answer. */
   progress(): Promise<Record<string, LeaderView | undefined>>
   readonly watchProgress: WatchProgressOf
@@ -39,7 +40,7 @@ export const rolloutsService = (context: ServiceContext, calls: Calls): Rollouts
   }),
   Pause: calls.unary(async (request, caller) => {
     await pause(context, request, caller)
-    return list(context, { ...request, withWatches: !request.paused }, caller)
+    return list(context, { ...request, withWatches: !request.paused, orOld: false }, caller)
   }),
 })
 
@@ -65,9 +66,10 @@ async function list(
   { signal, rights }: Caller,
 ): Promise<RolloutList> {
   const { store } = context.member
-  await context.member.linearizableRead({ signal })
+  const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal })
   const found = matching(store, request)
-  const progress = found.some(({ rollout }) => !rollout.record.ended) ? await context.progress() : {}
+  const isRunning = found.some(({ rollout }) => !rollout.record.ended)
+  const progress = isRunning && !oldSinceMs ? await context.progress() : {}
   const rollouts = found.flatMap(({ rollout, parts }) =>
     parts.map((part) => viewOf(store, rollout, part, progress[`${rollout.record.id} ${part.role}`])),
   )

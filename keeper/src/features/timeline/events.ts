@@ -3,8 +3,9 @@
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { ChangeFlag } from '../../base/change-flag.js'
+import { changeSetAt, publishedText } from '../../model/history.js'
 import { principalOf } from '../../model/records/access.js'
-import { KEEPER_AUTHOR } from '../../model/records/config.js'
+import { type ChangeSetRecord, KEEPER_AUTHOR } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../model/records.js'
 import { reasonFor } from '../../model/revert-reasons.js'
 import { endingOf } from '../../model/sentences.js'
@@ -36,7 +37,7 @@ async function streamEvents(
   const byProcess = request.process !== ''
   const filterNow = (): EntryFilter => (byProcess ? processFilter(store, namespace, rights, request) : () => true)
   let passes = filterNow()
-  const shown = (one: TimelineRecord): EventView[] => viewsOf(one, store, rights, passes)
+  const shown = (one: TimelineRecord): EventView[] => viewsOf(one, store, namespace, rights, passes)
   let after = uint('after', request.after)
   if (after === 0 && request.last > 0)
     // An admin (`all` on all names) sees every record, so no filter is needed to count them.
@@ -71,7 +72,7 @@ async function streamEvents(
 }
 
 /** Filters an entry to the parts that the client may read. */
-function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
+function shownTo(rights: Rights, entry: TimelineEntry, changeSet: () => ChangeSetRecord | undefined): TimelineEntry[] {
   const { kind, about, names = [], author = 'a keeper' } = entry
   if (kind === 'secret') return rights.may('read', `secret:${names[0]}`) ? [entry] : []
   if (kind === 'token') return rights.may('all', ALL_NAMES) ? [entry] : []
@@ -83,7 +84,9 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []
   if (readable.length === 0) return []
   if (readable.length === names.length) return [entry]
-  return [{ ...entry, names: readable, text: `${briefList(readable)} and others, by ${author}` }]
+  const some = `${briefList(readable)} and others`
+  const set = kind === 'published' ? changeSet() : undefined
+  return [{ ...entry, names: readable, text: set ? publishedText(set, some) : `${some}, by ${author}` }]
 }
 
 /** Hides why a change went back, if that quotes a process of another team. */
@@ -98,11 +101,12 @@ function withReason(rights: Rights, store: StoreReader, entry: TimelineEntry): T
 const viewsOf = (
   { revision, record }: TimelineRecord,
   store: StoreReader,
+  namespace: string,
   rights: Rights,
   passes: EntryFilter,
 ): EventView[] =>
   record.entries
-    .flatMap((entry) => shownTo(rights, entry))
+    .flatMap((entry) => shownTo(rights, entry, () => changeSetAt(store, revision, namespace)))
     .filter((entry) => passes(entry, revision))
     .map((entry) => viewOf(withReason(rights, store, entry), revision, record.wallMs))
 

@@ -179,6 +179,17 @@ export const clusterTexts = {
     advice: [['See whether the host and its agent run. The processes of a lost host move by themselves.']],
     command: ['keeper', 'host', 'list'],
   }),
+  'drain-stuck': ({ subject, role, count, reason }) => ({
+    title: [
+      '{0} process of {1} cannot leave host {2}|{0} processes of {1} cannot leave host {2}',
+      count,
+      role,
+      subject,
+    ],
+    detail: [verbatim(reason)],
+    advice: [['The host is not empty. Add a host that fits, stop the processes, or end the drain:']],
+    command: ['keeper', 'host', 'resume', subject],
+  }),
   'tree-closed': ({ subject, reason }) => ({
     title: ['The import of the ZooKeeper path {0} has not finished', subject.replace(/^zk:/, '')],
     detail: [verbatim(reason)],

@@ -42,6 +42,7 @@ export const problemKinds = [
   'bad-change',
   'reverted',
   'rollout-stuck',
+  'drain-stuck',
   'tree-closed',
   'keeper-silent',
   'host-silent',

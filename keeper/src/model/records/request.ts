@@ -6,6 +6,8 @@ export interface ClientRequest {
   readonly id: string
   /** The gRPC method that it calls. */
   readonly method: string
+  /** The store's revision that the user saw before confirming: see `requireAsSeen`. */
+  readonly seenRevision?: number | undefined
 }
 
 /** `/<ns>/request/<id>`: the result of a request, written in the transaction that executed it. */

@@ -17,6 +17,8 @@ export interface Wait {
   readonly isBlocked?: boolean
   /** True if the process still runs a change that was taken back. */
   readonly isWayBack?: boolean
+  /** The drained host that the process cannot leave. */
+  readonly stuckOn?: string | undefined
   /** Why no host can run the instance's new program. */
   readonly fault?: string
 }

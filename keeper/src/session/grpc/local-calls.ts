@@ -10,6 +10,8 @@ export interface LocalCaller {
   readonly signal: AbortSignal
   /** The idempotency key. A request that is repeated with the same id is executed once. */
   readonly requestId?: string | undefined
+  /** As in `ClientRequest`. It needs a `requestId`. */
+  readonly seenRevision?: number | undefined
 }
 
 /**
@@ -49,7 +51,8 @@ export class LocalCalls {
       return !done.signal.aborted
     }
     try {
-      const caller: Caller = callerOf(by.rights, codec.path, by.requestId, done.signal)
+      const { request, ...who } = callerOf(by.rights, codec.path, by.requestId, done.signal)
+      const caller: Caller = { ...who, ...(request && { request: { ...request, seenRevision: by.seenRevision } }) }
       // The handler writes its answers to `sink`. A local call has no backpressure, so `writable` never waits.
       const sink = { send, writable: async () => done.signal.throwIfAborted() }
       // The requests with all their default fields.

@@ -3,7 +3,7 @@ import { shownValue } from '../../base/safe-text.js'
 import type { HealthClass, PathChange, TimelineEvent } from '../../features/console/types.js'
 import { useDetail } from '../api.js'
 import { excerpts } from '../repair/draft.js'
-import { person, sentence, t } from '../words.js'
+import { sentence, t } from '../words.js'
 import { partTitle } from './diff.js'
 import { configLink, mark, processLink, revisionLink, shortList } from './inline.js'
 import { ago, clock } from './time.js'
@@ -20,7 +20,7 @@ const processKinds = [
   'process-rejected',
   'process-failed',
 ]
-const configKinds = ['held', 'released', 'process-rejected', 'process-failed']
+const configKinds = ['published', 'held', 'released', 'process-rejected', 'process-failed']
 
 /** Only this many lines show their changed values, because each needs a request. */
 const linesWithPaths = 10
@@ -72,30 +72,16 @@ function linkedText({ kind, text, names }: TimelineEvent): ComponentChildren {
 }
 
 function line(event: TimelineEvent, withPaths: boolean): VNode {
-  const { kind, names, text, author, reason, revision, loop } = event
-  if (kind !== 'published')
-    return (
-      <>
-        <span>
-          {linkedText(event)}
-          {loop && [' ', sentence('since {0}', clock(loop.firstWallMs))]}
-        </span>{' '}
-        {!text.includes(reason) && <span class="dim">{reason}</span>}
-      </>
-    )
-  const [name] = names
-  const [action] = text.split(' ')
+  const { kind, names, text, reason, revision, loop } = event
+  const [name, other] = names
   return (
     <>
       <span>
-        {shortList(names.slice(0, 3), configLink)}
-        {names.length > 3 && ' …'}
+        {linkedText(event)}
+        {loop && [' ', sentence('since {0}', clock(loop.firstWallMs))]}
       </span>{' '}
-      {withPaths && name && names.length === 1 && <ChangedPaths name={name} revision={revision} />}{' '}
-      <span class="dim" title={text}>
-        {action} · {person(author)}
-        {reason && `: ${reason}`}
-      </span>
+      {kind === 'published' && withPaths && name && !other && <ChangedPaths name={name} revision={revision} />}{' '}
+      {(kind === 'published' || !text.includes(reason)) && <span class="dim">{reason}</span>}
     </>
   )
 }

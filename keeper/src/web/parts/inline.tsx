@@ -1,7 +1,8 @@
 /** Inline links and marks for sentences and table cells. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { HealthClass, Paged, ProcessRow } from '../../features/console/types.js'
+import { useState } from 'preact/hooks'
+import type { HealthClass, ListName, Paged, ProcessRow, Summary } from '../../features/console/types.js'
 import { hrefOf, hrefWith, setQuery } from '../address.js'
 import type { ApiError } from '../api.js'
 import { type Phrase, stateWord, t } from '../words.js'
@@ -74,6 +75,40 @@ export const searchField = (hint: Phrase, value = ''): VNode => (
     onInput={(event) => setQuery({ q: event.currentTarget.value })}
   />
 )
+
+interface FieldProps {
+  readonly name: string
+  readonly label: string
+  readonly hint: string
+  readonly value: string | undefined
+  /** Converts the typed text to its form in the address. */
+  readonly toAddress?: (text: string) => string
+}
+
+/** A parameter of the address that changes when the user has finished typing. */
+export function QueryField({ name, label, hint, value = '', toAddress = (text) => text }: FieldProps): VNode {
+  const [typed, setTyped] = useState<string>()
+  const onChange = (): void => {
+    setQuery({ [name]: toAddress((typed ?? value).trim()) })
+    setTyped(undefined)
+  }
+  return (
+    <label>
+      {label}{' '}
+      <input
+        size={Math.max(hint.length, value.length)}
+        placeholder={hint}
+        value={typed ?? value}
+        onInput={(event) => setTyped(event.currentTarget.value)}
+        onChange={onChange}
+      />
+    </label>
+  )
+}
+
+/** Returns `text`, which describes a list, unless the keeper could not read that list. */
+export const ifKnown = <Text,>({ unknown }: Summary, list: ListName, text: Text): Text | string =>
+  unknown?.includes(list) ? t('Unknown: the keeper could not read this list') : text
 
 /** Lets a narrow screen wrap the name after its slashes. */
 export const breakable = (name: string): ComponentChildren => name.split(/(?<=\/)/).map((part) => [part, <wbr />])

@@ -138,7 +138,7 @@ export function Problems({ problems }: { readonly problems: readonly ShownProble
                 {target && !rowsAbove.some(({ undo }) => undo === target) && (
                   <>
                     <p>{t('If you decide to take {0} back:', target)}</p>
-                    <Action name="undo" target={target} reason={title} hung={problem.hung} />
+                    <Action name="undo" target={target} reason={title} />
                   </>
                 )}
                 {problem.changedSince && !target && !isRepeated && changedSince(problem.changedSince, problem.hung)}{' '}

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact'
+import { parseTime } from '../../base/times.js'
 import type { ProcessRow } from '../../features/console/types.js'
 import { now } from '../api.js'
 import { settings } from '../settings.js'
@@ -48,10 +49,30 @@ export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => 
   </>
 )
 
-/** Appends the page's time zone to a typed time or date that has none, so that the keeper does not use its own. */
-export function withZone(text = ''): string {
-  // Match text that ends in a time without a zone (`14:05`, `3 pm`), or that is a date, `today` or `yesterday`.
-  if (!/(?:(?:^|[T\s])\d\d?:\d\d[:.\d]*|\d ?[ap]m|^\d{4}-\d\d-\d\d|^today|^yesterday)$/i.test(text)) return text
-  const minutes = offsetMinutes(now())
+/** Matches a time without a zone (`14:05`, `3 pm`) at the end of a text, or a date, `today` or `yesterday`. */
+const lacksZone = /(?:(?:^|[T\s])\d\d?:\d\d[:.\d]*|\d ?[ap]m|^\d{4}-\d\d-\d\d|^today|^yesterday)$/i
+
+/** Appends a zone to a time that has none, so that the keeper does not use its own. */
+export function withZone(text = '', minutes = 0): string {
+  if (!lacksZone.test(text)) return text
   return `${text} ${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`
+}
+
+/**
+ * Completes a typed time with its date and the page's zone, so that the address means the same to everyone. A duration
+ * stays as it is, and so does a mistyped text, which the keeper explains. `since` is the start of the range, if this is its end.
+ */
+export function completedTime(text: string, since?: string): string {
+  if (!lacksZone.test(text)) return text
+  try {
+    const fromMs = since ? parseTime('', withZone(since), now()).firstMs : undefined
+    const { firstMs, lastMs } = parseTime('', withZone(text, offsetMinutes(now())), now(), fromMs)
+    const typed = new Date(firstMs + offsetMinutes(now()) * 60_000).toISOString().replace('T', ' ')
+    const spanMs = lastMs - firstMs
+    const length =
+      spanMs > 60_000 ? 'YYYY-MM-DD'.length : spanMs > 1_000 ? 'YYYY-MM-DD hh:mm'.length : 'YYYY-MM-DD hh:mm:ss'.length
+    return withZone(typed.slice(0, length), offsetMinutes(firstMs))
+  } catch {
+    return text
+  }
 }

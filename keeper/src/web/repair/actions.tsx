@@ -92,8 +92,8 @@ export interface Intent {
   readonly revision?: number
   /** The count that a role has before it is scaled. */
   readonly count?: number
-  /** For an undo: hung processes, which need a restart to apply it. */
-  readonly hung?: readonly string[] | undefined
+  /** The revision of the view in which the user chose it. */
+  readonly seenRevision?: number | undefined
 }
 
 export const titleOf = ({ name, target, revision }: Intent): string => t(actions[name].label, target, `r${revision}`)
@@ -188,8 +188,8 @@ export function ActionButton({ short, ...intent }: Intent & { readonly short?: P
 }
 
 /** Shows a button for the action if the user is logged in, and otherwise the equivalent command. */
-export function Action({ name, target, hung, reason }: Intent & { readonly reason?: string }): VNode {
-  if (useLogin()) return <ActionButton name={name} target={target} hung={hung} />
+export function Action({ name, target, reason }: Intent & { readonly reason?: string }): VNode {
+  if (useLogin()) return <ActionButton name={name} target={target} />
   return keeperCommand(...actions[name].command, ...(target ? [target] : []), ...(reason ? ['--reason', reason] : []))
 }
 

@@ -4,7 +4,7 @@ import type { VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { ActionResult, LiveFile, Plan } from '../../features/console/types.js'
 import { hrefWith, type ViewProps } from '../address.js'
-import { act, asApiError, isRetryable, type Loaded, retryMs, useDetail, usePolling } from '../api.js'
+import { act, isRetryable, type Loaded, retryMs, settle, useDetail, usePolling } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { haltLine } from '../parts/halt.js'
 import { configLink, errorLine, mark, mono, revisionLink } from '../parts/inline.js'
@@ -55,10 +55,7 @@ function usePlan(name: string, draft: Draft | undefined, lastChange: number): Lo
   const [planned, setPlanned] = useState<Loaded<Plan | undefined> & { of?: Draft }>({})
   usePolling([draft, lastChange], typingMs, async (isWanted) => {
     if (!draft) return undefined
-    const loaded: Loaded<Plan | undefined> = await act('plan', { ...requestOf(name, draft), reason: '' }).then(
-      ({ plan }) => ({ data: plan }),
-      (thrown) => ({ error: asApiError(thrown) }),
-    )
+    const loaded = await settle(act('plan', { ...requestOf(name, draft), reason: '' }).then(({ plan }) => plan))
     if (isWanted()) setPlanned({ ...loaded, of: draft })
     return loaded.error && isRetryable(loaded.error) ? retryMs : undefined
   })
@@ -110,18 +107,24 @@ function Conflict({ name, draft, live, saveDraft }: ConflictProps): VNode {
         {entry?.reason && quoted(entry.reason)}
       </p>
       <TextDiff before={editorText(draft.base)} after={editorText(live)} />
-      {mergedText === undefined && (
-        <p>{t('You changed the same lines. If you keep your text, the plan shows what it overwrites.')}</p>
+      {editorText(live) === draft.text ? (
+        <p>{t('It has the same text as your draft, so nothing is left to publish.')}</p>
+      ) : (
+        [
+          mergedText === undefined && (
+            <p>{t('You changed the same lines. If you keep your text, the plan shows what it overwrites.')}</p>
+          ),
+          <button type="button" class="act" onClick={() => saveDraft({ base: live, text: mergedText ?? draft.text })}>
+            {t(mergedText === undefined ? 'Keep my text' : 'Merge both changes')}
+          </button>,
+        ]
       )}
-      <button type="button" class="act" onClick={() => saveDraft({ base: live, text: mergedText ?? draft.text })}>
-        {t(mergedText === undefined ? 'Keep my text' : 'Merge both changes')}
-      </button>
     </div>
   )
 }
 
 function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly live: LiveFile }): VNode {
-  const [edited, saveDraft] = useDraft(JSON.stringify(['draft', namespace, name, live.path]))
+  const [edited, saveDraft] = useDraft(JSON.stringify(['draft', summary.principal, namespace, name, live.path]))
   const [result, setResult] = useState<ActionResult>()
   // `edited` is undefined while the text equals the file that it was made from.
   const draft = edited ?? draftOf(live)
@@ -131,9 +134,6 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
     setResult(done)
     saveDraft()
   }
-  // The live file already has the draft's text: our publish succeeded but its response was lost, or another tab
-  // published the same text. Show that as success, not as a conflict.
-  if (isBaseOutdated && editorText(live) === draft.text) onDone({ changed: true, revision: live.revision })
   if (result)
     return (
       <div class="outcome">

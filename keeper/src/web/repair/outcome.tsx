@@ -1,28 +1,20 @@
 /** Sends an action with its reason, and follows its result. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { verdictText } from '../../client/verdict-text.js'
 import type {
   ActionName,
   ActionRequest,
   ActionResult,
   Arrival,
+  HostRow,
   ProcessRow,
   ShownProblem,
 } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
-import {
-  act,
-  asApiError,
-  getDetail,
-  getView,
-  isRetryable,
-  type Loaded,
-  retryMs,
-  usePolling,
-  useRequest,
-} from '../api.js'
+import { act, getDetail, getView, isRetryable, type Loaded, retryMs, settle, usePolling, useRequest } from '../api.js'
+import { hostState } from '../parts/host-state.js'
 import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
 import { startOf } from '../parts/time.js'
 import { shownProblem } from '../problem-texts.js'
@@ -35,12 +27,14 @@ interface FormProps {
   readonly title: string
   readonly isReady: boolean
   readonly onDone: (result: ActionResult, reason: string) => void
+  /** Called if the keeper refuses the action, because its subject has changed. */
+  readonly onMoved?: () => void
   readonly children: ComponentChildren
 }
 
 export const newRequestId = (): string => crypto.getRandomValues(new Uint32Array(4)).join('-')
 
-export function ActionForm({ name, request, title, isReady, onDone, children }: FormProps): VNode {
+export function ActionForm({ name, request, title, isReady, onDone, onMoved, children }: FormProps): VNode {
   // A retry after a lost response has the same id, so that the keepers act once.
   const requestId = useMemo(newRequestId, Object.values(request))
   const [reason, setReason] = useState('')
@@ -49,8 +43,7 @@ export function ActionForm({ name, request, title, isReady, onDone, children }: 
   // An error belongs to the request that was sent. It disappears once the user changes the request.
   const error = sentId === requestId ? work.error : undefined
   const isUncertain = error && isRetryable(error)
-  // A release needs no reason, because the call Configs.Release records none.
-  const needsReason = name !== 'release'
+  useEffect(() => void (work.error?.code === 'E_MOVED' && onMoved?.()), [work.error])
   const submit = (event: Event): void => {
     event.preventDefault()
     setSentId(requestId)
@@ -59,18 +52,13 @@ export function ActionForm({ name, request, title, isReady, onDone, children }: 
   return (
     <form onSubmit={submit}>
       {children}
-      {needsReason && (
-        <label>
-          {t('Reason')}
-          <input value={reason} onInput={(event) => setReason(event.currentTarget.value)} />
-        </label>
-      )}
+      <label>
+        {t('Reason')}
+        <input value={reason} onInput={(event) => setReason(event.currentTarget.value)} />
+      </label>
       {errorLine(error)}
       {isUncertain && <p>{t('It may have been done. You can send it again: it is done only once.')}</p>}
-      <button
-        type="submit"
-        disabled={work.isBusy || !(isReady || isUncertain) || (needsReason && reason.trim() === '')}
-      >
+      <button type="submit" disabled={work.isBusy || !(isReady || isUncertain) || reason.trim() === ''}>
         {work.isBusy ? t('Sending…') : title}
       </button>
     </form>
@@ -103,16 +91,11 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<Arrival>>({})
   usePolling([revision], 0, async () => {
     if (document.hidden) return retryMs
-    try {
-      const data = await getDetail('arrival', { revision })
-      setLoaded({ data })
-      // Each request reads all affected processes, so the interval grows by 1 ms per process.
-      return data.replacedBy ? undefined : (data.done ? arrivedPauseMs : 500) + data.processes
-    } catch (thrown) {
-      const error = asApiError(thrown)
-      setLoaded({ error })
-      return isRetryable(error) ? retryMs : undefined
-    }
+    const { data, error } = await settle(getDetail('arrival', { revision }))
+    setLoaded({ data, error })
+    if (!data) return error && isRetryable(error) ? retryMs : undefined
+    // Each request reads all affected processes, so the interval grows by 1 ms per process.
+    return data.replacedBy ? undefined : (data.done ? arrivedPauseMs : 500) + data.processes
   })
   return (
     <div class="arrival" aria-live="polite">
@@ -121,10 +104,13 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
   )
 }
 
-function arrivalView(
-  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing, problems, verdict }: Arrival,
-  revision: number,
-): VNode {
+/** The line of `--wait`. A keeper of 0.14.0 sends only the counts. */
+export const arrivalLine = ({ summary, applied, processes }: Arrival): string =>
+  summary ?? `${applied}/${processes} applied`
+
+function arrivalView(arrival: Arrival, revision: number): VNode {
+  const { action, replacedBy, processes, applied, unchanged = 0, failed, unconfirmed, done } = arrival
+  const { missing, problems, verdict } = arrival
   const said = verdict && verdictText(verdict)
   if (verdict?.fate === 'went-back') return <p class="wrong b">{said}</p>
   if (replacedBy)
@@ -140,30 +126,19 @@ function arrivalView(
   // (likeliest cause) of a problem, and that does count.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
   const hasFailures = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf) || verdict?.state === 'bad'
-  const hasNoProblems = problems.length + missing.length === 0
   return (
     <>
       <p class={hasFailures ? 'wrong b' : 'b'}>
-        {done && processes === 0
-          ? t('No process that runs reads it.')
-          : t(
-              // `applied` leaves out a process that has the change and is not healthy.
-              hasNoProblems || applied < processes
-                ? '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.'
-                : '{0} of {1} processes has it.|{0} of {1} processes have it.',
-              applied,
-              processes,
-            )}{' '}
+        {arrivalLine(arrival)}{' '}
         {!done && !hasFailures && !isOnlyHung && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
       </p>
       {shareBar([
-        ['fine', applied],
+        ['fine', applied - unchanged],
         ['wrong', failed],
         ['todo', processes - applied - failed],
       ])}
       {said && <p class={verdict.state === 'pending' ? 'dim' : 'wrong'}>{said}</p>}
       {unconfirmed > 0 && <p>{t('{0} got the file. Nothing shows that the program uses it.', unconfirmed)}</p>}
-      {skipped > 0 && <p>{t('Not counted: {0} stopped, scheduled or unknown.', skipped)}</p>}
       {missing.map(({ path, state, reason, hangs }) => (
         <p>
           {processLink(path)} {(state !== 'not yet' || !reason) && stateWord(state)} <span class="dim">{reason}</span>{' '}
@@ -199,4 +174,14 @@ export function Following({ path }: { readonly path: string }): VNode | null {
       {row.restartDue && <b>{t('Its restart has not ended yet.')}</b>} {row.reason}
     </p>
   )
+}
+
+/** The state of a host that an action has begun to drain. */
+export function Draining({ host }: { readonly host: string }): VNode | null {
+  const [row, setRow] = useState<HostRow>()
+  usePolling([host], retryMs / 4, async () => {
+    setRow((await settle(getView('hosts', { q: host }))).data?.rows.find(({ name }) => name === host))
+    return retryMs / 2
+  })
+  return row ? <p aria-live="polite">{hostState(row)}</p> : null
 }

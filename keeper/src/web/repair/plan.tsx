@@ -52,11 +52,7 @@ function deltaView({ name, paths, kind, reaches, diff }: Plan['deltas'][number],
       <p>
         <b class="m">{name}</b> {isOneLine ? <span class="m">{partTitle(first)}</span> : summary}{' '}
         {reaches !== undefined && !name.startsWith('_') && (
-          <span class="dim">
-            {reaches > 0
-              ? t('reaches {0} connected process|reaches {0} connected processes', reaches)
-              : t('reaches no connected process; the others get it when they start')}
-          </span>
+          <span class="dim">{t('changes {0} process|changes {0} processes', reaches)}</span>
         )}
       </p>
       {diff && !isOneLine && diffView(diff, rest?.(name))}
@@ -66,7 +62,7 @@ function deltaView({ name, paths, kind, reaches, diff }: Plan['deltas'][number],
 
 /** Shows what a change would do, which may be more than the user selected. */
 export const planView = (
-  { refusal, diagnostics, deltas, total, touches = [], guards, secret }: Plan,
+  { refusal, diagnostics, deltas, total, touches = [], guards, secret, promoted = [] }: Plan,
   rest?: RestCommand,
 ): VNode => (
   <div class="plan">
@@ -80,6 +76,13 @@ export const planView = (
     {deltas.map((delta) => deltaView(delta, rest))}
     {total > deltas.length && <p>{t('{0} more are not shown.', total - deltas.length)}</p>}
     {touches.map(touchLine)}
+    {promoted.map(({ role, step, steps, have, processes }) => (
+      <p>
+        {mark('change')}
+        {t('{0} is at step {1} of {2}. The remaining steps are skipped.', role, step, steps)}{' '}
+        {t('{0} of {1} processes have the change, and the others get it at once.', have, processes)}
+      </p>
+    ))}
     {total === 0 && !refusal && !secret && <p>{t('Nothing would change.')}</p>}
     {guards.map((guard) => (
       <p>

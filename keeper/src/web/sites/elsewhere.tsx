@@ -8,7 +8,7 @@ import { siteHref } from '../address.js'
 import { act, getDetail, type Loaded, retryMs, usePolling, useRequest } from '../api.js'
 import { Command } from '../parts/commands.js'
 import { errorLine, mark } from '../parts/inline.js'
-import { newRequestId } from '../repair/outcome.js'
+import { arrivalLine, newRequestId } from '../repair/outcome.js'
 import { site } from '../settings.js'
 import { t } from '../words.js'
 
@@ -108,10 +108,5 @@ function Arrived({ site, revision }: { readonly site: string; readonly revision:
     return found?.done ? undefined : retryMs
   })
   if (!arrival) return <span class="dim">{t('Loading…')}</span>
-  const { applied, processes, failed } = arrival
-  return (
-    <span class={failed > 0 ? 'wrong' : ''}>
-      {t('{0} of {1} processes has it.|{0} of {1} processes have it.', applied, processes)}
-    </span>
-  )
+  return <span class={arrival.failed > 0 ? 'wrong' : ''}>{arrivalLine(arrival)}</span>
 }

@@ -11,7 +11,7 @@ import { type Column, Table } from '../parts/table.js'
 import { clock } from '../parts/time.js'
 import { ActionButton, useLogin } from '../repair/actions.js'
 import { namespace } from '../settings.js'
-import { bytes, count, milliseconds, percent, person, stateWord, t } from '../words.js'
+import { bytes, count, milliseconds, percent, person, quoted, stateWord, t } from '../words.js'
 
 type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
 
@@ -20,6 +20,12 @@ function compared({ query, entries }: Props): { from: number; to: number } {
   const to = Number(query.to) || (entries[0]?.revision ?? 0)
   return { to, from: Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0) }
 }
+
+export const approvalOf = ({
+  approvedBy,
+  approvedReason,
+}: Pick<HistoryEntry, 'approvedBy' | 'approvedReason'>): string =>
+  approvedBy && `${t('Approved by {0}.', person(approvedBy))} ${approvedReason ? quoted(approvedReason) : ''}`
 
 export function Difference(props: Props): VNode {
   const { from, to } = compared(props)
@@ -130,12 +136,13 @@ export function History(props: Props): VNode {
           {
             title: t('Reason'),
             class: 'wide',
-            cell: ({ action, author, reason }) => (
+            cell: ({ action, author, reason, ...entry }) => (
               <>
                 {reason}{' '}
                 <span class="dim">
                   {action} · {person(author)}
-                </span>
+                </span>{' '}
+                {approvalOf(entry)}
               </>
             ),
           },

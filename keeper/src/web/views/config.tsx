@@ -1,18 +1,28 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { ConfigProgress, HealthClass, LedgerRow } from '../../features/console/types.js'
-import { hrefOf, setQuery, type ViewProps } from '../address.js'
+import { hrefOf, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { haltLine } from '../parts/halt.js'
-import { breakable, errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
+import {
+  breakable,
+  errorLine,
+  ifKnown,
+  mono,
+  processLink,
+  QueryField,
+  revisionLink,
+  searchField,
+  shareBar,
+} from '../parts/inline.js'
 import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
 import { Action, EditButton } from '../repair/actions.js'
 import { pullInstructions } from '../repair/plan.js'
 import { person, quoted, sentence, stateWord, t } from '../words.js'
-import { Difference, History } from './config-history.js'
+import { approvalOf, Difference, History } from './config-history.js'
 import { keysTable } from './config-keys.js'
 
 type Props = ViewProps<'config'>
@@ -75,6 +85,7 @@ function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props
           )
         })}
       </ul>
+      {q && data?.total === 0 && <p>{t('No config matches.')}</p>}
       {data && data.total > data.configs.length && (
         <p class="dim">{t('{0} more are not shown.', data.total - data.configs.length)}</p>
       )}
@@ -110,27 +121,14 @@ function exceptionTable({ progress, exceptions }: Props['data']): VNode {
 
 /** Shows the live value. The URL parameter `as` selects the variant of an instance or of a set of labels. */
 function LiveValue({ name, query: { as = '' }, data: { summary, progress } }: Props): VNode {
-  const [typed, setTyped] = useState<string>()
   // Also reload when the progress changes, because a rollout step changes values without a change set.
   const { data, error } = useDetail('value', { name, as }, JSON.stringify([summary.lastChange, progress.groups]))
-  const onChange = (): void => {
-    setQuery({ as: typed?.trim() })
-    setTyped(undefined)
-  }
   return (
     <section>
       <h2>
         {t('Live value')}
         <small>
-          <label>
-            {t('as seen by')}{' '}
-            <input
-              placeholder={t('instance, or zone=bj')}
-              value={typed ?? as}
-              onInput={(event) => setTyped(event.currentTarget.value)}
-              onChange={onChange}
-            />
-          </label>
+          <QueryField label={t('as seen by')} name="as" hint={t('instance, or zone=bj')} value={as} />
         </small>
       </h2>
       {errorLine(error)}
@@ -161,10 +159,13 @@ function OneConfig(props: Props): VNode {
         {mono(name)}
         {last?.removed && <small>{t('removed')}</small>}
       </h1>
-      <p class="lead">
-        {progressWords(progress)}
-        {t('. ')}
-      </p>
+      {/* The ledger has no rows for a config that the user may not read, or that does not exist. */}
+      {past.data && (
+        <p class="lead">
+          {ifKnown(summary, 'ledger', progressWords(progress))}
+          {t('. ')}
+        </p>
+      )}
       {shareBar(progress.groups.map(({ standing, count }) => [healthOfLedgerStatus(standing), count]))}
       {errorLine(past.error)}
       {last && (
@@ -177,7 +178,7 @@ function OneConfig(props: Props): VNode {
               ago(last.wallMs),
               person(last.author),
             )}{' '}
-            {last.reason && quoted(last.reason)}
+            {last.reason && quoted(last.reason)} {approvalOf(last)}
           </p>
           <div class="cmds row">
             {!last.removed && <EditButton name={name} />}
@@ -206,7 +207,9 @@ function OneConfig(props: Props): VNode {
 }
 
 export function Config(props: Props): VNode {
-  const { name } = props.data.progress
+  // A search opens no config by itself.
+  const [opensOne] = useState(!props.query.q)
+  const name = props.name || (opensOne ? props.data.progress.name : '')
   // If the URL named no config, the keeper chose one. Put it into the URL, so that the view does not switch later.
   useLayoutEffect(() => {
     if (name && !props.name) location.replace(hrefOf('config', name, props.query))

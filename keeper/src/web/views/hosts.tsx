@@ -2,22 +2,13 @@ import type { VNode } from 'preact'
 import type { HostRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { mark, mono, pager, searchField } from '../parts/inline.js'
+import { hostState } from '../parts/host-state.js'
+import { ifKnown, mono, pager, searchField } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
 import { versionLines } from '../parts/versions.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { bytes, orDash, percent, person, stateWord, t } from '../words.js'
-
-function stateOf({ state, drainedBy }: HostRow): VNode {
-  const health = state !== 'up' ? 'wrong' : drainedBy ? 'change' : 'fine'
-  return (
-    <span class={health}>
-      {mark(health)}
-      {stateWord(health === 'change' ? 'drained' : state)}
-    </span>
-  )
-}
 
 const noteOf = ({ labels, drainedBy, drainedReason }: HostRow): string =>
   [
@@ -30,7 +21,7 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
   if (data.total === 0)
     return (
       <>
-        <h1>{t('No host is known. A host appears when its agent joins.')}</h1>
+        <h1>{ifKnown(data.summary, 'hosts', t('No host is known. A host appears when its agent joins.'))}</h1>
         {keeperCommand('agent', '--help')}
       </>
     )
@@ -59,7 +50,7 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
               </a>
             ),
           },
-          { title: t('State'), cell: stateOf },
+          { title: t('State'), cell: hostState },
           { title: t('Since'), class: 'narrow-off', cell: ({ sinceMs }) => when(sinceMs) },
           {
             title: t('Processes up'),

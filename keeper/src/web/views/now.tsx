@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact'
 import { useState } from 'preact/hooks'
 import type { LiveViews } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
-import { asApiError, getView, type Loaded, usePolling } from '../api.js'
+import { getView, type Loaded, settle, usePolling } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
 import { haltLine } from '../parts/halt.js'
 import { errorLine, mark } from '../parts/inline.js'
@@ -41,11 +41,7 @@ const countsMs = 1_000
 function Counts(): VNode {
   const [{ data, error }, setLoaded] = useState<Loaded<LiveViews['now']>>({})
   usePolling([], countsMs / 5, async () => {
-    if (!document.hidden)
-      await getView('now', {}).then(
-        (data) => setLoaded({ data }),
-        (thrown) => setLoaded({ error: asApiError(thrown) }),
-      )
+    if (!document.hidden) setLoaded(await settle(getView('now', {})))
     return countsMs
   })
   // The problem `unread` means that the keeper could not read the data.
@@ -91,9 +87,9 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
         {data.rollouts.map((rollout) => (
           <p>
             {mark('change')}
-            <a href={hrefOf('rollouts')}>{rolloutTitle(rollout)}</a>
+            <a href={hrefOf('rollouts')}>{rolloutTitle(rollout, summary)}</a>
             {t('. ')}
-            {rolloutState(rollout)}
+            {rolloutState(rollout, summary)}
           </p>
         ))}
         {/* `standstills` lists the things that are paused, stopped, held, parked or drained. Skip a pause listed above. */}

@@ -5,7 +5,7 @@ import { sampleTick, useDetail } from '../api.js'
 import { Charts } from '../parts/charts.js'
 import { EventLog } from '../parts/event-log.js'
 import { Exits, Stack } from '../parts/exits.js'
-import { configLink, errorLine, missingParts, processState, revisionLink } from '../parts/inline.js'
+import { configLink, errorLine, ifKnown, missingParts, processState, revisionLink } from '../parts/inline.js'
 import { LiveLog } from '../parts/live-log.js'
 import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
@@ -81,7 +81,13 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
   if (!process)
     return (
       <>
-        <h1>{t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name)}</h1>
+        <h1>
+          {ifKnown(
+            summary,
+            'processes',
+            t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name),
+          )}
+        </h1>
         {name.split('/').length === 3 ? (
           <InstanceDetails path={name} data={data} />
         ) : (
@@ -145,7 +151,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
         </p>
       ) : (
         <>
-          {commands(process)}
+          {commands(process, data.isHostDrained)}
           <InstanceDetails path={process.path} data={data} />
         </>
       )}
@@ -233,10 +239,10 @@ function InstanceDetails({
   )
 }
 
-const commands = ({ path, host, deployed, condition }: ProcessRow): VNode => (
+const commands = ({ path, host, deployed, condition }: ProcessRow, isHostDrained: boolean | undefined): VNode => (
   <div class="cmds row">
     {deployed && <Action name="restart" target={path} />}
     <Action name={condition === 'stopped' ? 'start' : 'stop'} target={path} />
-    {deployed && host && <Action name="drain" target={host} />}
+    {deployed && host && <Action name={isHostDrained ? 'host-resume' : 'drain'} target={host} />}
   </div>
 )

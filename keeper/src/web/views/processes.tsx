@@ -3,6 +3,7 @@ import type { Counts, LiveViews, MapCell, ProcessRow } from '../../features/cons
 import { hrefOf, hrefWith, type ViewProps } from '../address.js'
 import {
   breakable,
+  ifKnown,
   instanceOf,
   mark,
   mono,
@@ -107,12 +108,15 @@ const processMap = ({ zones, map }: LiveViews['processes']): VNode => (
 )
 
 export function Processes({ data, query }: ViewProps<'processes'>): VNode {
-  const { counts, matching, rows } = data
+  const { counts, matching, rows, summary } = data
   return (
     <>
       <h1>
-        {t('{0} process|{0} processes', total(counts))}{' '}
-        <small>{t('{0} wrong, {1} unknown, {2} changing', counts.wrong, counts.unknown, counts.change)}</small>
+        {ifKnown(summary, 'processes', [
+          t('{0} process|{0} processes', total(counts)),
+          ' ',
+          <small>{t('{0} wrong, {1} unknown, {2} changing', counts.wrong, counts.unknown, counts.change)}</small>,
+        ])}
       </h1>
       <p class="legend">
         <span class="dim">{t('Keepers')}</span>
@@ -155,7 +159,7 @@ export function Processes({ data, query }: ViewProps<'processes'>): VNode {
         <Table columns={columns()} rows={rows} keyOf={({ path }) => path} sortedBy={query.sort ?? 'state'} />
       ) : (
         <p>
-          {t('No process matches.')} <a href={hrefOf('processes')}>{t('Show all')}</a>
+          {ifKnown(summary, 'processes', t('No process matches.'))} <a href={hrefOf('processes')}>{t('Show all')}</a>
         </p>
       )}
       {pager(data)}

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import type { RoleRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { breakable, mark, mono, pager, searchField, shareBar, shortList } from '../parts/inline.js'
+import { breakable, ifKnown, mark, mono, pager, searchField, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { count, orDash, t } from '../words.js'
@@ -27,7 +27,7 @@ export function Roles({ data, query }: ViewProps<'roles'>): VNode {
   return (
     <>
       <h1>
-        {t('{0} role|{0} roles', data.total)}{' '}
+        {ifKnown(data.summary, 'processes', t('{0} role|{0} roles', data.total))}{' '}
         <small>
           {data.summary.oldSinceMs > 0
             ? t('Without a quorum, nobody can tell how their processes are.')

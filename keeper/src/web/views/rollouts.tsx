@@ -1,31 +1,26 @@
 import type { VNode } from 'preact'
-import type { ParkedSet, ShownRollout } from '../../features/console/types.js'
+import type { ParkedSet, ShownRollout, Summary } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { configLink, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
+import { configLink, ifKnown, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
 import { duration, percent, person, quoted, sentence, stateWord, t } from '../words.js'
 import { progressWords } from './config.js'
 
-export const rolloutTitle = ({ have, processes, role, revision }: ShownRollout): string =>
-  t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
+/** Only the leader knows how many processes have the change. */
+export const rolloutTitle = ({ have, processes, role, revision }: ShownRollout, { oldSinceMs }: Summary): string =>
+  oldSinceMs > 0
+    ? t('{0} is being rolled out to {1}', `r${revision}`, role)
+    : t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
 
 /** Describes what a rollout is waiting for. `braked` means that too many hosts or processes do not respond. */
-export function rolloutState({
-  state,
-  stateBy,
-  stateReason,
-  braked,
-  waitsFor,
-  step,
-  steps,
-  goodMs,
-  watchMs,
-}: ShownRollout): string {
+export function rolloutState(rollout: ShownRollout, { oldSinceMs }: Summary): string {
+  const { state, stateBy, stateReason, braked, waitsFor, step, steps, goodMs, watchMs } = rollout
   if (state === 'paused')
     return `${t('{0} paused it at step {1} of {2}.', person(stateBy), step, steps)} ${stateReason && quoted(stateReason)}`
+  if (oldSinceMs > 0) return t('It was at step {0} of {1} when this keeper lost its quorum.', step, steps)
   if (braked) return t('No step begins while so many hosts or processes are silent.')
   if (waitsFor) return t('Step {0} of {1}: {2}.', step, steps, waitsFor)
   return t('Step {0} of {1} has been good for {2} of {3}.', step, steps, duration(goodMs), duration(watchMs))
@@ -59,21 +54,21 @@ function profilesLine({ profiles }: ShownRollout): VNode | undefined {
   )
 }
 
-function activeRollout(rollout: ShownRollout): VNode {
+function activeRollout(rollout: ShownRollout, summary: Summary): VNode {
   // `errors` and `errorsOfOthers` are the error rates with and without the change. A negative rate is unknown.
   const { role, revision, have, processes, silent, errors, errorsOfOthers, reason, verdict } = rollout
   const isHalted = verdict?.state === 'inconclusive'
   return (
     <section class="rollout" key={`${revision} ${role}`}>
       <h1>
-        {rolloutTitle(rollout)}{' '}
+        {rolloutTitle(rollout, summary)}{' '}
         <small>
           {t('started')} {when(rollout.wallMs)}
         </small>
       </h1>
       <p class="lead">
         {isHalted && `${t('The verdict is inconclusive, so it halts.')} `}
-        {rolloutState(rollout)}
+        {rolloutState(rollout, summary)}
       </p>
       {verdict && (
         <p class="gaps">
@@ -99,11 +94,11 @@ function activeRollout(rollout: ShownRollout): VNode {
       {profilesLine(rollout)}
       {shareBar([
         ['change', have],
-        ['todo', processes - have],
+        [summary.oldSinceMs > 0 ? 'unknown' : 'todo', processes - have],
       ])}
       <p class="legend">
         <a href={hrefOf('processes', '', { role })}>{t('{0} process|{0} processes', processes)}</a>
-        <span>{t('{0} exit|{0} exits', rollout.exits)}</span>
+        {summary.oldSinceMs === 0 && <span>{t('{0} exit|{0} exits', rollout.exits)}</span>}
         {silent > 0 && (
           <span>
             {mark('unknown')}
@@ -162,13 +157,14 @@ const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }
   </section>
 )
 
-export function Rollouts({ data: { rollouts, ended, unfinished, parked } }: ViewProps<'rollouts'>): VNode {
+export function Rollouts({ data: { rollouts, ended, unfinished, parked, summary } }: ViewProps<'rollouts'>): VNode {
   return (
     <>
-      {rollouts.length > 0 ? rollouts.map(activeRollout) : <h1>{t('Nothing is being rolled out.')}</h1>}
+      {rollouts.map((rollout) => activeRollout(rollout, summary))}
+      {rollouts.length === 0 && <h1>{ifKnown(summary, 'rollouts', t('Nothing is being rolled out.'))}</h1>}
       <h2>{t('Configs on their way')}</h2>
       {unfinished.length === 0 ? (
-        <p class="dim">{t('None: every process runs what is live for it.')}</p>
+        <p class="dim">{ifKnown(summary, 'ledger', t('None: every process runs what is live for it.'))}</p>
       ) : (
         <Table
           rows={unfinished}
@@ -186,7 +182,11 @@ export function Rollouts({ data: { rollouts, ended, unfinished, parked } }: View
         />
       )}
       <h2>{t('Waiting change sets')}</h2>
-      {parked.length > 0 ? parked.map(parkedSet) : <p class="dim">{t('No change set is parked.')}</p>}
+      {parked.length > 0 ? (
+        parked.map(parkedSet)
+      ) : (
+        <p class="dim">{ifKnown(summary, 'pending', t('No change set is parked.'))}</p>
+      )}
       {ended.length > 0 && (
         <>
           <h2>{t('Earlier')}</h2>

@@ -4,9 +4,9 @@ import type { Details } from '../../features/console/types.js'
 import { hrefOf, hrefWith, searchOf, setQuery, type ViewProps } from '../address.js'
 import { type Exact, type Loaded, type QueryOf, useDetail } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
-import { errorLine, searchField } from '../parts/inline.js'
-import { withZone } from '../parts/time.js'
-import { type Phrase, t } from '../words.js'
+import { errorLine, QueryField, searchField } from '../parts/inline.js'
+import { completedTime, withZone } from '../parts/time.js'
+import { t } from '../words.js'
 
 type EventPage = Details['events']
 
@@ -32,32 +32,6 @@ export function useEvents<Given extends QueryOf<'events'>>(
   return useDetail('events', filter, filter.until ? 0 : requested.lastEvent)
 }
 
-/** A filter that applies when the user has finished typing. */
-function Field({
-  name,
-  label,
-  hint,
-  value = '',
-}: {
-  readonly name: string
-  readonly label: Phrase
-  readonly hint: string
-  readonly value: string | undefined
-}): VNode {
-  return (
-    <label>
-      {t(label)}
-      <input
-        key={value}
-        size={hint.length}
-        placeholder={hint}
-        defaultValue={value}
-        onChange={(event) => setQuery({ [name]: event.currentTarget.value.trim(), until: '' })}
-      />
-    </label>
-  )
-}
-
 /** True if the user has scrolled down, has the focus in the list, or has selected text. */
 const isReading = (): boolean =>
   scrollY > 40 || document.querySelector('.log:focus-within') !== null || getSelection()?.isCollapsed === false
@@ -67,7 +41,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
   const chosen = Number(name.replace('r', '')) || 0
   const { kind, q, process } = query
   const fold = query.every || chosen ? 'none' : 'loops'
-  // A link to a revision also shows the 20 revisions after it.
+  // A link to a revision also shows the 20 revisions after it. A filter searches the whole timeline.
   const filter = {
     kind,
     q,
@@ -75,7 +49,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
     fold,
     from: withZone(query.from),
     to: withZone(query.to),
-    until: query.until ?? (chosen && chosen + 20),
+    until: query.until ?? (searchOf(query) ? 0 : chosen && chosen + 20),
   }
   const { data, error } = useEvents(filter, summary.lastEvent)
   // New events are held back while the user reads the list, so that it does not move. `shown` keeps the old list.
@@ -114,9 +88,15 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
             <option value={one}>{one}</option>
           ))}
         </select>
-        <Field name="process" label="Process" hint="room-7, push/room" value={process} />
-        <Field name="from" label="Since" hint="15m, 14:05" value={query.from} />
-        <Field name="to" label="Until" hint="5m, 14:30" value={query.to} />
+        <QueryField label={t('Process')} name="process" hint="room-7, push/room" value={process} />
+        <QueryField label={t('Since')} name="from" hint="15m, 14:05" value={query.from} toAddress={completedTime} />
+        <QueryField
+          label={t('Until')}
+          name="to"
+          hint="5m, 14:30"
+          value={query.to}
+          toAddress={(to) => completedTime(to, query.from)}
+        />
         <label>
           <input
             type="checkbox"
@@ -126,6 +106,7 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
           />
           {t('every line of a crash loop')}
         </label>
+        {Number(filter.until) > 0 && <span>{t('up to {0}', `r${filter.until}`)}</span>}
         {(chosen > 0 || searchOf(query)) && <a href={hrefOf('timeline')}>{t('Show all')}</a>}
         {waiting > 0 && (
           <button type="button" onClick={showWaiting}>

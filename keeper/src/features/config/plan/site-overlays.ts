@@ -1,8 +1,12 @@
+import { briefList } from '../../../base/brief-list.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
+import { inAudience, matches } from '../../../model/audience.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, SourceRecord } from '../../../model/records/config.js'
 import { roleOfFile } from '../../../model/role.js'
 import type { ConfigDraft } from '../../../model/rollout/staging.js'
+import { liveSubjects } from '../../../model/touches/subjects.js'
+import type { ChangeSetPlan, PublishView } from '../types.js'
 import { hashAt } from './folder.js'
 
 type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
@@ -55,3 +59,16 @@ export const overlayWarning = (file: string, message: string): Diagnostic => ({
   file,
   message,
 })
+
+/** Names the overlays if they hide a changed base value from every running process that gets the config. */
+export function overriddenChanges(view: PublishView, { drafts, touches }: ChangeSetPlan): Diagnostic[] {
+  return drafts.flatMap(({ record, before }) => {
+    const { name, overlays, variants, audience, files } = record
+    const isBaseChanged = before !== undefined && before.record.variants[0]?.hash !== variants[0]?.hash
+    if (!isBaseChanged || !overlays[0] || touches.byConfig.get(name)?.length) return []
+    const readers = [...liveSubjects(view).values()].filter(({ labels }) => inAudience(audience, labels))
+    const used = overlays.filter(({ when }) => readers.some(({ labels }) => matches(when, labels)))
+    const message = `no running process gets this change, because ${briefList(used.map(({ file }) => file))} overrides it`
+    return used[0] ? overlayWarning(files[0]?.path ?? '', message) : []
+  })
+}

@@ -4,6 +4,7 @@ import type { Random } from '../../../base/random.js'
 import type { SealingKeys } from '../../../base/sealing.js'
 import type { Diagnostic } from '../../../compiler/types.js'
 import { answerOf } from '../../../model/answers.js'
+import { requireAsSeen } from '../../../model/confirmed.js'
 import { newChangeSetId } from '../../../model/history.js'
 import { KEEPER_AUTHOR, type PendingRecord } from '../../../model/records/config.js'
 import { SECRET_ACTION } from '../../../model/records/secret.js'
@@ -252,12 +253,12 @@ export class Publisher {
   /** Releases the hold on a config. Resolves with false if there was none. */
   async release(request: ReleaseRequest): Promise<boolean> {
     checkRelease(request)
-    const { name, author, principal = 'system' } = request
+    const { name, author, reason = '', principal = 'system' } = request
     const by = { principal, namespace: request.namespace || DEFAULT_NAMESPACE, request: request.request }
     return await transact({ member: this.#member, clock: this.#clock }, by, (tx) => {
       if (!tx.get('hold', name)) return false
       tx.set('hold', name, undefined)
-      tx.note(...holdEntries('released', [name], { author: author || principal }))
+      tx.note(...holdEntries('released', [name], { author: author || principal, ...(reason && { reason }) }))
       this.#writer.check({ rights: request.rights, namespace: by.namespace, permission: 'undo' }, tx)
       return true
     })
@@ -323,6 +324,7 @@ export class Publisher {
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const { writes, record } = planRejection(this.#view(namespace), request.id, by)
     this.#writer.check({ rights: request.rights, namespace, permission: 'approve' }, writes)
+    requireAsSeen(this.#member.store, request.request, writes)
     if (request.request) writes.answer(namespace, by.wallMs, request.request, { answer: record })
     if (await this.#writer.propose(request.principal ?? 'system', writes)) return record
     // The conflict may come from a retry of this same request, whose stored answer then counts.

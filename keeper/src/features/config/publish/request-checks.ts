@@ -24,9 +24,9 @@ export function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'only' | 'aut
   checkText(request)
 }
 
-export function checkRelease({ name, author = '' }: ReleaseRequest): void {
+export function checkRelease({ name, author = '', reason = '' }: ReleaseRequest): void {
   checkName('name', name)
-  checkText({ author, reason: '' })
+  checkText({ author, reason })
 }
 
 export function checkDecision(request: DecisionRequest): void {

@@ -2,6 +2,7 @@ import { type Clock, delay } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Random } from '../../../base/random.js'
+import { requireAsSeen } from '../../../model/confirmed.js'
 import { newestChangeSets } from '../../../model/history.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { readRollout } from '../../../model/rollout/record.js'
@@ -164,6 +165,7 @@ export class ChangeSetWriter {
     // Permissions are checked first, because a problem's message may name configs that the client may not read.
     if (write.wave && write.rights && !plan.secret) requireWaveRights(write.rights, write.wave, plan)
     if (problem) throw problem
+    requireAsSeen(member.store, write.request, plan)
     // The change of a secret has its own check. The way back stays open, and gets a warning.
     const drafted = plan.secret ? [] : plan.drafts.map(({ record }) => record)
     const spoiled = urlRefusal(this.#options.secrets, view, drafted, blob)

@@ -5,7 +5,7 @@ import type { Touch } from '../../../model/touches/kinds.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
-import { overlayWarnings } from '../plan/site-overlays.js'
+import { overlayWarnings, overriddenChanges } from '../plan/site-overlays.js'
 import type { ChangeSetPlan, PublishResult, PublishView } from '../types.js'
 
 export type KeyWarnings = (view: PublishView, change: KeysChange) => Promise<Diagnostic[]>
@@ -24,7 +24,8 @@ export function warningsOf(
   const notes = (wayBack?.texts ?? []).map(
     (message): Diagnostic => ({ severity: 'note', rule: WAY_BACK_RULE, file: '', message }),
   )
-  const known = [...output.diagnostics, ...notes, ...more, ...lostAudiences(view, records), ...overlayWarnings(output)]
+  const ofAudiences = [...lostAudiences(view, records), ...overlayWarnings(output), ...overriddenChanges(view, plan)]
+  const known = [...output.diagnostics, ...notes, ...more, ...ofAudiences]
   const ofKeys = keyWarnings?.(view, { drafts, blobs }) ?? Promise.resolve([])
   // A change set that is published must not fail for a warning.
   return Promise.all([later, ofKeys].map((one) => one.catch(() => []))).then((found) => [...known, ...found.flat()])

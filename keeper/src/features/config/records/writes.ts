@@ -1,7 +1,7 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { historyKey, writeChangeSet } from '../../../model/history.js'
+import { historyKey, publishedText, writeChangeSet } from '../../../model/history.js'
 import { PENDING_DELETES_KEY } from '../../../model/pending-deletes.js'
 import type { ChangeSetRecord, ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
@@ -50,7 +50,19 @@ export function writeDrafts(
   }
   writeChangeSet(writes, view.namespace, record, view.surplusChangeSets())
   // The timeline notes each change of a secret by itself.
-  if (!secret) writes.addToTimeline(view.namespace, wallMs, publishedEntry([...names, ...removed], options))
+  if (secret) return
+  const all = [...names, ...removed]
+  const text = publishedText(record, briefList(all))
+  const { source } = options
+  writes.addToTimeline(view.namespace, wallMs, {
+    kind: 'published',
+    text,
+    author,
+    reason,
+    source,
+    names: all,
+    changeSet,
+  })
 }
 
 /**
@@ -121,12 +133,6 @@ function withDelivery(draft: ConfigDraft, { spreadMs = 0 }: PublishOptions, stag
 }
 
 const approvedBy = ({ approved }: PublishOptions) => (approved ? { approved } : {})
-
-function publishedEntry(names: readonly string[], options: PublishOptions): TimelineEntry {
-  const { author, reason, source, action, changeSet, approved } = options
-  const what = `${action} by ${author}: ${briefList(names)}${approved ? `, approved by ${approved.author}` : ''}`
-  return { kind: 'published', text: what, author, reason, source, names, changeSet }
-}
 
 const sourceText = ({ source, gitCommit }: PublishOptions): string =>
   gitCommit === '' ? source : `${source} @ ${gitCommit}`

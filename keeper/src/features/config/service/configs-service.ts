@@ -67,8 +67,8 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
     Rollback: calls.unary(async (request, caller) => {
       return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)), caller.rights)
     }),
-    Release: calls.unary(async ({ name, namespace, author }, caller) => {
-      return { released: await context.publisher.release({ name, namespace, author, ...requesterOf(caller) }) }
+    Release: calls.unary(async (request, caller) => {
+      return { released: await context.publisher.release({ ...request, ...requesterOf(caller) }) }
     }),
     Ledger: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
@@ -190,6 +190,7 @@ function historyEntry(revision: number, record: HistoryRecord, delta: ConfigDelt
     fileHash: files[0]?.hash ?? '',
     fileHashes: files.map(({ hash }) => hash),
     approvedBy: approved?.author ?? '',
+    approvedReason: approved?.reason ?? '',
     paths: (delta?.paths ?? []).map(wirePath),
     pathsTotal: delta?.paths.length ?? 0,
     fromRevision: delta?.fromRevision ?? 0,

@@ -12,6 +12,7 @@ import type { PendingRecord } from '../../../model/records/config.js'
 import type { VerdictRecord } from '../../../model/records/verdict.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isRestored } from '../../../model/rollout/staging.js'
+import { findRollout } from '../../../model/rollout/writes.js'
 import { isFromFiles, isOwnFile, plainName } from '../../../model/sources.js'
 import { touchGroupsOf } from '../../../model/touches.js'
 import { shownVerdict } from '../../../model/verdict/shown.js'
@@ -23,7 +24,7 @@ import type { ConfigContext } from '../context.js'
 import { decisionFor, filesDigestOf } from '../plan/approval.js'
 import { type KnownChangeSet, withUndos } from '../plan/find-change-set.js'
 import { byAge, findPending, parkedConfigs, pendingPlan } from '../plan/parking.js'
-import { deltasOf, isStale } from '../plan/past.js'
+import { deltaAt, deltasOf, isStale } from '../plan/past.js'
 import { checkDecision } from '../publish/request-checks.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
@@ -40,12 +41,24 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   return {
     Pending: calls.unary(async (request, caller) => {
       if (request.id !== '') await requireChangeSet(context, caller, ['read'], request)
-      await member.linearizableRead({ signal: caller.signal })
+      await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { sets: await pending(context, request, caller.rights) }
     }),
     Approve: calls.unary(async (request, caller) => {
       await requireChangeSet(context, caller, ['approve'], request)
       return wireResult(await publisher.approve(decisionRequestOf(request, caller)), caller.rights)
+    }),
+    PlanApproval: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['read'], request)
+      const planned = await publisher.approve({ ...decisionRequestOf(request, caller), dryRun: true })
+      const namespace = request.namespace || DEFAULT_NAMESPACE
+      const view = viewOf(member.store, namespace)
+      // The last step of a rollout writes no config, so its deltas are those of the rollout's change set.
+      const rollout = findRollout(view, request.id)
+      const deltas = rollout?.record.names.flatMap(
+        (name) => deltaAt(member.store, namespace, name, rollout.revision) ?? [],
+      )
+      return wireResult({ ...planned, ...(deltas && { deltas }) }, caller.rights)
     }),
     ApproveAhead: calls.unary((request, caller) => approveAhead(context, request, caller).then(() => ({}))),
     Reject: calls.unary(async (request, caller) => {

@@ -3,6 +3,7 @@
 import type { Unbridged } from '../../../model/bridge.js'
 import { pathOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { roleFileName } from '../../../model/role.js'
 import type { Told } from '../../../model/verdict/examination.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
 import type { Settled } from '../../../model/verdict/settled.js'
@@ -24,6 +25,8 @@ export interface Goal extends Followed {
 export interface FollowProgress extends Pick<LedgerSummary, 'missing' | 'refusedOutside' | 'unreachable' | 'joining'> {
   /** The state of each process that is not skipped. */
   readonly processes: readonly (LedgerStatus | 'unhealthy')[]
+  /** How many of the applied processes the change does not touch. */
+  readonly unchanged: number
   /** The processes that are skipped, or that do not count as applied because of their health. */
   readonly unsettled: readonly (readonly [path: string, Settled])[]
   readonly unknownRoles: readonly string[]
@@ -70,6 +73,10 @@ export function progressOf(
     else all.set(path, worse('not yet', status as LedgerStatus))
   }
   const processes = [...all.values()]
+  const isUnchanged = (path: string): boolean =>
+    ledger.readers.get(path)?.delivery.isUnchanged === true && !wanted.names.includes(roleFileName(roleOf(path)))
+  const touched = [...all].flatMap(([path, status]) => (status === 'applied' && isUnchanged(path) ? [] : status))
+  const unchanged = processes.length - touched.length
   // Leave out skipped and unhealthy processes, because `unsettled` lists them.
   const missing = ledger.missing.filter(({ entry }) => (all.get(pathOf(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
@@ -84,11 +91,12 @@ export function progressOf(
   const silent = skipped.flatMap(({ sight }) => (sight.presence === 'silent' ? 'unknown' : []))
   const rollout = wanted.namespace === DEFAULT_NAMESPACE ? rolloutAt(context.member.store, wanted.revision) : undefined
   const seen = {
-    isEnoughWithSilent: reachOf(wanted, [...processes, ...silent], joining).enough,
+    isEnoughWithSilent: reachOf(wanted, [...touched, ...silent], unchanged, joining).enough,
     awaitsCure:
       skipped.some(({ wasSick }) => wasSick) &&
       [...assessed.values()].every((one) => one.wasSick || one.is === 'skipped'),
     isRollingOut: rollout !== undefined && !rollout.record.ended,
+    unchanged,
     unchecked,
     idleMetrics,
     processes,
@@ -101,7 +109,7 @@ export function progressOf(
     unknownRoles,
     unbridged,
   }
-  const { enough, cannotSucceed } = reachOf(wanted, processes, joining)
+  const { enough, cannotSucceed } = reachOf(wanted, touched, unchanged, joining)
   // With a role in an unknown state or a failed ZooKeeper node the wait fails, but only once the others finish.
   return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
     ? { ...seen, enough: false, cannotSucceed: enough || cannotSucceed }
@@ -119,11 +127,13 @@ function rolesUnknown(unsettled: FollowProgress['unsettled'], counted: ReadonlyM
 
 /**
  * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
- * processes have no rows yet, and may run old values.
+ * processes have no rows yet, and may run old values. The `unchanged` processes prove nothing, so they only make up for
+ * a count that exceeds the touched `processes`.
  */
 function reachOf(
   { share, count }: Goal,
   processes: FollowProgress['processes'],
+  unchanged: number,
   joining: number,
 ): Pick<FollowProgress, 'enough' | 'cannotSucceed'> {
   const applied = processes.filter((status) => status === 'applied').length
@@ -131,7 +141,10 @@ function reachOf(
   const isLeftToOperator =
     processes.includes('needs restart') && processes.every((one) => one === 'applied' || one === 'needs restart')
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
-  const needed = count > 0 ? count : Math.ceil(processes.length * share - 1e-9)
+  const needed =
+    count > 0
+      ? Math.max(Math.min(count, processes.length), count - unchanged)
+      : Math.ceil(processes.length * share - 1e-9)
   return {
     enough: applied >= needed && (count > 0 || joining === 0),
     cannotSucceed: (refused > 0 && processes.length - refused < needed) || (isLeftToOperator && applied < needed),

@@ -83,6 +83,7 @@ function withoutChange(seen: FollowProgress, { cause }: Told, isLate: boolean): 
     ...seen,
     unsettled,
     taken: [],
+    unchanged: 0,
     missing: isLate ? [] : seen.missing,
     processes: hasFailure ? processes : [failure, ...processes.slice(1)],
   }

@@ -111,7 +111,7 @@ async function awaitRevision({ member }: ConfigContext, revision: number, signal
 
 function wireView(
   context: ConfigContext,
-  { processes, taken, missing, unreachable, joining, enough, unbridged }: FollowProgress,
+  { processes, unchanged, taken, missing, unreachable, joining, enough, unbridged }: FollowProgress,
   ended: boolean,
 ): FollowView {
   const count = (status: LedgerStatus) => processes.filter((one) => one === status).length
@@ -119,6 +119,7 @@ function wireView(
   return {
     processes: processes.length,
     applied: count('applied'),
+    unchanged,
     written: taken.filter((how) => how === 'written').length,
     signalled: taken.filter((how) => how === 'signalled').length,
     rejected: count('rejected'),

@@ -3,8 +3,10 @@
 
 export interface AutomationRequest {
   'namespace'?: (string);
+  'orOld'?: (boolean);
 }
 
 export interface AutomationRequest__Output {
   'namespace': (string);
+  'orOld': (boolean);
 }

@@ -55,6 +55,15 @@ export interface ControlClient extends grpc.Client {
   pending(argument: _keeper_v1_PendingRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PendingResponse__Output>): grpc.ClientUnaryCall;
   pending(argument: _keeper_v1_PendingRequest, callback: grpc.requestCallback<_keeper_v1_PendingResponse__Output>): grpc.ClientUnaryCall;
   
+  PlanApproval(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  PlanApproval(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  PlanApproval(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  PlanApproval(argument: _keeper_v1_VerdictRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  planApproval(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  planApproval(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  planApproval(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  planApproval(argument: _keeper_v1_VerdictRequest, callback: grpc.requestCallback<_keeper_v1_PublishResult__Output>): grpc.ClientUnaryCall;
+  
   Reject(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PendingSet__Output>): grpc.ClientUnaryCall;
   Reject(argument: _keeper_v1_VerdictRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PendingSet__Output>): grpc.ClientUnaryCall;
   Reject(argument: _keeper_v1_VerdictRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PendingSet__Output>): grpc.ClientUnaryCall;
@@ -77,6 +86,8 @@ export interface ControlHandlers extends grpc.UntypedServiceImplementation {
   
   Pending: grpc.handleUnaryCall<_keeper_v1_PendingRequest__Output, _keeper_v1_PendingResponse>;
   
+  PlanApproval: grpc.handleUnaryCall<_keeper_v1_VerdictRequest__Output, _keeper_v1_PublishResult>;
+  
   Reject: grpc.handleUnaryCall<_keeper_v1_VerdictRequest__Output, _keeper_v1_PendingSet>;
   
 }
@@ -87,5 +98,6 @@ export interface ControlDefinition extends grpc.ServiceDefinition {
   ChangeSets: MethodDefinition<_keeper_v1_ChangeSetsRequest, _keeper_v1_ChangeSetsResponse, _keeper_v1_ChangeSetsRequest__Output, _keeper_v1_ChangeSetsResponse__Output>
   Events: MethodDefinition<_keeper_v1_EventsRequest, _keeper_v1_EventBatch, _keeper_v1_EventsRequest__Output, _keeper_v1_EventBatch__Output>
   Pending: MethodDefinition<_keeper_v1_PendingRequest, _keeper_v1_PendingResponse, _keeper_v1_PendingRequest__Output, _keeper_v1_PendingResponse__Output>
+  PlanApproval: MethodDefinition<_keeper_v1_VerdictRequest, _keeper_v1_PublishResult, _keeper_v1_VerdictRequest__Output, _keeper_v1_PublishResult__Output>
   Reject: MethodDefinition<_keeper_v1_VerdictRequest, _keeper_v1_PendingSet, _keeper_v1_VerdictRequest__Output, _keeper_v1_PendingSet__Output>
 }

@@ -27,6 +27,7 @@ export interface FollowView {
   'unbridged'?: (_keeper_v1_UnbridgedNode)[];
   'needsRestart'?: (number);
   'verdict'?: (_keeper_v1_ChangeVerdict | null);
+  'unchanged'?: (number);
 }
 
 export interface FollowView__Output {
@@ -50,4 +51,5 @@ export interface FollowView__Output {
   'unbridged': (_keeper_v1_UnbridgedNode__Output)[];
   'needsRestart': (number);
   'verdict': (_keeper_v1_ChangeVerdict__Output | null);
+  'unchanged': (number);
 }

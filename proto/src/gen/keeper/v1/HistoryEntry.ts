@@ -27,6 +27,7 @@ export interface HistoryEntry {
   'fromRevision'?: (number | string | Long);
   'verdict'?: (_keeper_v1_ChangeVerdict | null);
   'reverted'?: (boolean);
+  'approvedReason'?: (string);
 }
 
 export interface HistoryEntry__Output {
@@ -50,4 +51,5 @@ export interface HistoryEntry__Output {
   'fromRevision': (string);
   'verdict': (_keeper_v1_ChangeVerdict__Output | null);
   'reverted': (boolean);
+  'approvedReason': (string);
 }

@@ -16,6 +16,7 @@ export interface HostView {
   'folders'?: (string)[];
   'memoryBytes'?: (number | string | Long);
   'version'?: (string);
+  'stopped'?: (number);
 }
 
 export interface HostView__Output {
@@ -32,4 +33,5 @@ export interface HostView__Output {
   'folders': (string)[];
   'memoryBytes': (string);
   'version': (string);
+  'stopped': (number);
 }

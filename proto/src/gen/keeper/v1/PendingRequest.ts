@@ -4,11 +4,13 @@
 export interface PendingRequest {
   'namespace'?: (string);
   'id'?: (string);
+  'orOld'?: (boolean);
   'wholeDiff'?: (boolean);
 }
 
 export interface PendingRequest__Output {
   'namespace': (string);
   'id': (string);
+  'orOld': (boolean);
   'wholeDiff': (boolean);
 }

@@ -5,10 +5,12 @@ export interface ReleaseRequest {
   'name'?: (string);
   'namespace'?: (string);
   'author'?: (string);
+  'reason'?: (string);
 }
 
 export interface ReleaseRequest__Output {
   'name': (string);
   'namespace': (string);
   'author': (string);
+  'reason': (string);
 }

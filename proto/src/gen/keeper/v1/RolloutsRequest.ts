@@ -5,10 +5,12 @@ export interface RolloutsRequest {
   'namespace'?: (string);
   'target'?: (string);
   'withWatches'?: (boolean);
+  'orOld'?: (boolean);
 }
 
 export interface RolloutsRequest__Output {
   'namespace': (string);
   'target': (string);
   'withWatches': (boolean);
+  'orOld': (boolean);
 }

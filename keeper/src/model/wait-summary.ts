@@ -1,12 +1,6 @@
-/** How far a wait has come, in one line. Errors have these lines, and so has the stored reason of a take-back. */
+/** How far a change has come, in one line, for the command line, the console and the stored reason of a take-back. */
 
 import type { FollowView__Output } from '@keeper/proto'
-import { briefList } from '../base/brief-list.js'
-import { KeeperError } from '../base/errors.js'
-import { limits } from '../base/limits.js'
-import { groupBy } from '../base/lists.js'
-import { oneLine } from '../base/one-line.js'
-import type { Unfinished } from './types.js'
 
 /** For a program that reads config files, Keeper may know only that the file was written, or the program signalled. */
 interface Counts {
@@ -38,30 +32,19 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [notYet, 'not yet'],
     [view.needsRestart, view.needsRestart === 1 ? 'needs a restart' : 'need a restart'],
     [view.settling?.skippedCount ?? 0, 'skipped'],
+    [view.unchanged, 'unchanged'],
   ] as const
   const otherCounts = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
   const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
   const stillJoining = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
-  return `${deliverySummary(view)}${otherCounts.join('')}${stillJoining}${nodes}`
+  const touched = { ...view, applied: view.applied - view.unchanged, processes: view.processes - view.unchanged }
+  return `${deliverySummary(touched)}${otherCounts.join('')}${stillJoining}${nodes}`
 }
+
+export const NO_PROCESS = 'no process concerned'
 
 /** The summary of a wait that has ended. */
 export function headline(view: FollowView__Output): string {
   const isEmpty = view.processes + view.joining + view.unbridged.length === 0 && !view.settling?.skippedCount
-  return isEmpty ? 'no process concerned' : summary(view)
-}
-
-/** Names all that are left, by their state and reason. Those that are not up come first, as the others wait for them. */
-export function unfinishedText(left: readonly Unfinished[] | KeeperError): string {
-  if (left instanceof KeeperError) return left.message
-  const sorted = left.toSorted((a, b) => Number(a.up === true) - Number(b.up === true))
-  const groups = [...groupBy(sorted, ({ state, reason }) => `${state}${reason && `: ${oneLine(reason)}`}`)]
-  const namesOf = (some: readonly Unfinished[]): string =>
-    briefList(
-      some.map(({ name }) => name),
-      limits.waitsShownMax,
-    )
-  const shown = groups.slice(0, limits.waitsShownMax).map(([text, all]) => `${namesOf(all)} ${text}`)
-  const others = groups.slice(limits.waitsShownMax).flatMap(([, all]) => all)
-  return `${left.length} to go · ${shown.join('; ')}${others.length > 0 ? `; also ${namesOf(others)}` : ''}`
+  return isEmpty ? NO_PROCESS : summary(view)
 }
