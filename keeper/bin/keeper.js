@@ -3,7 +3,7 @@
 
 const LINGER_MS = 500
 /** An older Node lacks functions that the command calls, and would fail only when it reaches one. */
-const OLDEST_NODE = 26
+const OLDEST_NODE = 24
 
 if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
   process.stderr.write(`keeper: this is Node ${process.versions.node}: install Node 26, or use the archive for hosts\n`)

@@ -3,6 +3,7 @@ import { EventEmitter, once } from 'node:events'
 import { dirname, join } from 'node:path'
 import { PassThrough } from 'node:stream'
 import { text } from 'node:stream/consumers'
+import { getOrInsert } from '../../keeper/src/base/maps.js'
 import { type LoadedProgram, loadProgram } from '../../keeper/src/cli/start/bundle.js'
 import { commandNameOf, largeCommands } from '../../keeper/src/cli/start/command-name.js'
 
@@ -49,7 +50,7 @@ const bundles = new Map<boolean, LoadedProgram>()
 
 async function runHere(args: readonly string[], env: Record<string, string>): Promise<Ended> {
   const isLarge = largeCommands.has(commandNameOf(args))
-  const loaded = bundles.getOrInsertComputed(isLarge, () => loadProgram(isLarge ? 'help' : 'status'))
+  const loaded = getOrInsert(bundles, isLarge, () => loadProgram(isLarge ? 'help' : 'status'))
   const stdout = new PassThrough()
   const stderr = new PassThrough()
   const texts = [text(stdout), text(stderr)] as const

@@ -43,7 +43,7 @@ describe.runIf(process.platform === 'linux')('other versions of Node', () => {
     return got
   }
 
-  test.each([20, 22, 24])('the command refuses Node %i, and names the way out', async (version) => {
+  test.each([20, 22])('the command refuses Node %i, and names the way out', async (version) => {
     const program = join(import.meta.dirname, '../../keeper/bin/keeper.js')
     await expect(run(join(folder, `node${version}`), [program, '--version'])).rejects.toMatchObject({
       code: 1,

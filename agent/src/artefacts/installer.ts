@@ -34,7 +34,8 @@ const pools = new Map<string, Pool>()
 export async function runInstaller(job: InstallJob, onProgress: (text: string) => void): Promise<Installed> {
   const { from } = job.artefact
   const server = isUrl(from) && URL.canParse(from) ? new URL(from).host : ''
-  const pool = pools.getOrInsertComputed(server, () => new Pool())
+  const pool = pools.get(server) ?? new Pool()
+  pools.set(server, pool)
   for (let tries = 1; ; tries++) {
     await mkdir(job.work, { recursive: true, mode: 0o700 })
     try {

@@ -160,11 +160,15 @@ async function readOnDisk(
 ): Promise<{ readonly text: string; readonly mtimeMs: number } | undefined> {
   const folder = await openFolder(host, launch, file).catch(() => undefined)
   const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
-  await using handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
+  const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
   await folder?.close()
-  const stats = await handle?.stat()
-  if (!handle || !stats?.isFile() || stats.size > limits.renderedBytesMax) return undefined
-  return { text: await handle.readFile('utf8'), mtimeMs: stats.mtimeMs }
+  try {
+    const stats = await handle?.stat()
+    if (!handle || !stats?.isFile() || stats.size > limits.renderedBytesMax) return undefined
+    return { text: await handle.readFile('utf8'), mtimeMs: stats.mtimeMs }
+  } finally {
+    await handle?.close()
+  }
 }
 
 /**

@@ -60,23 +60,27 @@ export async function serveLocally(
 ): Promise<void> {
   await mkdir(join(dataDir, 'private'), { recursive: true, mode: 0o700 })
   // A socket's path has at most 108 bytes, so it goes through the folder's descriptor.
-  await using folder = await open(join(dataDir, 'private'))
-  const { dev, ino } = await folder.stat()
-  if (!(await takeHostLock(`keeper-agent-${dev}-${ino}`)))
-    throw new AgentError('E_DATA_LOCKED', `another agent uses ${dataDir}`)
-  const path = join(pathOf(folder), 'socket')
-  await rm(path, { force: true })
-  const server = createServer({ allowHalfOpen: true }, (socket) => {
-    socket.on('error', () => {})
-    void readJson<LocalRequest>(socket)
-      .then(answer)
-      .then(
-        (value) => ({ value }),
-        (error: unknown) => ({ code: codeOf(error), message: reasonOf(error) }),
-      )
-      .then((reply) => socket.end(JSON.stringify(reply)))
-  })
-  await once(server.listen(path), 'listening')
+  const folder = await open(join(dataDir, 'private'))
+  try {
+    const { dev, ino } = await folder.stat()
+    if (!(await takeHostLock(`keeper-agent-${dev}-${ino}`)))
+      throw new AgentError('E_DATA_LOCKED', `another agent uses ${dataDir}`)
+    const path = join(pathOf(folder), 'socket')
+    await rm(path, { force: true })
+    const server = createServer({ allowHalfOpen: true }, (socket) => {
+      socket.on('error', () => {})
+      void readJson<LocalRequest>(socket)
+        .then(answer)
+        .then(
+          (value) => ({ value }),
+          (error: unknown) => ({ code: codeOf(error), message: reasonOf(error) }),
+        )
+        .then((reply) => socket.end(JSON.stringify(reply)))
+    })
+    await once(server.listen(path), 'listening')
+  } finally {
+    await folder.close()
+  }
 }
 
 type Reply<Answer> = { readonly value: Answer } | Pick<AgentError, 'code' | 'message'>

@@ -71,10 +71,8 @@ export class InstanceLists {
     // The file of a running program may be newer than the saved list, so it stays until a keeper answers.
     while (!source.isReceived() && this.#options.isRunning())
       await sleep(limits.pollMs, undefined, { signal: this.#closed.signal })
-    const role = this.#roles.getOrInsertComputed(
-      name,
-      () => new ListedRole(source, this.#changed, this.#options.isRunning),
-    )
+    const role = this.#roles.get(name) ?? new ListedRole(source, this.#changed, this.#options.isRunning)
+    this.#roles.set(name, role)
     return role.take()
   }
 

@@ -21,14 +21,18 @@ export const walkFolder = (folder: string): AsyncGenerator<FolderEntry> => walk(
 
 /** File names stay bytes, because they need not be UTF-8. */
 async function* walk(file: Buffer, name: string): AsyncGenerator<FolderEntry> {
-  await using handle = await open(file, O_PATH | constants.O_NOFOLLOW).catch(ignoring('ENOENT'))
+  const handle = await open(file, O_PATH | constants.O_NOFOLLOW).catch(ignoring('ENOENT'))
   if (!handle) return
-  const [path, stats] = [pathOf(handle), await handle.stat()]
-  // An agent that is not root cannot look into a folder that its program has closed.
-  const children = stats.isDirectory() ? await readdir(path, 'buffer').catch(ignoring('EACCES')) : undefined
-  for (const child of children?.sort(Buffer.compare) ?? [])
-    yield* walk(Buffer.concat([Buffer.from(`${path}/`), child]), `${name}/${child}`)
-  yield { path, name, stats }
+  try {
+    const [path, stats] = [pathOf(handle), await handle.stat()]
+    // An agent that is not root cannot look into a folder that its program has closed.
+    const children = stats.isDirectory() ? await readdir(path, 'buffer').catch(ignoring('EACCES')) : undefined
+    for (const child of children?.sort(Buffer.compare) ?? [])
+      yield* walk(Buffer.concat([Buffer.from(`${path}/`), child]), `${name}/${child}`)
+    yield { path, name, stats }
+  } finally {
+    await handle.close()
+  }
 }
 
 /** A handler for `catch` that turns one error code into undefined. */

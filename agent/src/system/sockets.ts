@@ -27,13 +27,18 @@ function hostOf(hex: string): string {
 export async function tcpListeners(): Promise<TcpListener[]> {
   const found = []
   for (const table of ['tcp', 'tcp6']) {
-    await using file = await open(`/proc/net/${table}`).catch(() => undefined)
-    for await (const line of file?.readLines() ?? []) {
-      const [, host = '', port, state, inode = ''] = /^ *\d+: (\w+):(\w+) \S+ (\w+)(?: +\S+){5} +(\d+)/.exec(line) ?? []
-      if (port === undefined) continue
-      // The kernel lists the listeners first, and a host may have a million connections.
-      if (state !== LISTEN) break
-      found.push({ host: hostOf(host), port: Number.parseInt(port, 16), inode })
+    const file = await open(`/proc/net/${table}`).catch(() => undefined)
+    try {
+      for await (const line of file?.readLines() ?? []) {
+        const [, host = '', port, state, inode = ''] =
+          /^ *\d+: (\w+):(\w+) \S+ (\w+)(?: +\S+){5} +(\d+)/.exec(line) ?? []
+        if (port === undefined) continue
+        // The kernel lists the listeners first, and a host may have a million connections.
+        if (state !== LISTEN) break
+        found.push({ host: hostOf(host), port: Number.parseInt(port, 16), inode })
+      }
+    } finally {
+      await file?.close()
     }
   }
   return found

@@ -28,7 +28,9 @@ export class Timings {
   readonly requests = new Map<string, Durations>()
 
   request(method: string): Durations {
-    return this.requests.getOrInsertComputed(method, () => new Durations())
+    const durations = this.requests.get(method) ?? new Durations()
+    this.requests.set(method, durations)
+    return durations
   }
 }
 

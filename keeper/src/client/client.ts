@@ -12,6 +12,7 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { invalidArgument, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
+import { getOrInsert } from '../base/maps.js'
 import { versionNumber } from '../base/version.js'
 import { isReady, openChannel } from './channel.js'
 import { fromGrpcError } from './grpc-errors.js'
@@ -115,13 +116,14 @@ export class KeeperClient {
   async #checkRelease(endpoint: string, waitMs = this.#deadlineMs): Promise<void> {
     if (this.#options.takesAnyRelease) return
     const call = { request: {}, waitMs }
-    const check = this.#releaseChecks.getOrInsertComputed(endpoint, () =>
+    const check =
+      this.#releaseChecks.get(endpoint) ??
       requireRelease(endpoint, {
         identity: async () => this.#identities.get(endpoint) ?? this.#identity(endpoint, '', waitMs),
         status: () => this.#unary(endpoint, { ...call, service: 'cluster', method: 'Status' }),
         newMethod: () => this.#unary(endpoint, { ...call, service: 'telemetry', method: 'MergeProfiles' }),
-      }),
-    )
+      })
+    this.#releaseChecks.set(endpoint, check)
     await check.catch((error: KeeperError) => {
       this.#releaseChecks.delete(endpoint)
       this.#identities.delete(endpoint)
@@ -348,7 +350,7 @@ export class KeeperClient {
   }
 
   #client(endpoint: string): grpc.Client {
-    return this.#clients.getOrInsertComputed(endpoint, () => openChannel(endpoint, this.#options.tls))
+    return getOrInsert(this.#clients, endpoint, () => openChannel(endpoint, this.#options.tls))
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { LabelMatcher, MetricSelector } from '@keeper/proto'
 import { parser } from '@prometheus-io/lezer-promql'
+import { getOrInsert } from '../base/maps.js'
 import type { RoleSpec } from './role.js'
 import { BUILT_IN_METRICS } from './samples.js'
 
@@ -65,7 +66,7 @@ const known = new WeakMap<RoleSpec, Selectors>()
 /** The series that a role's processes must read. */
 export function selectorsOf(role: RoleSpec): Selectors {
   const { expect, errors } = role
-  return known.getOrInsertComputed(role, () => ({
+  return getOrInsert(known, role, () => ({
     sampled: expect.flatMap(({ metric }) => (BUILT_IN_METRICS.includes(metric) ? [] : parsedOrNone(metric))),
     counted: errors ? [errors.failed, errors.all].flatMap(parsedOrNone) : [],
   }))

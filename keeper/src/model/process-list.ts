@@ -1,6 +1,7 @@
 /** Joins the data of sessions, control, deploy and telemetry into one entry for each instance. */
 
 import type { InstanceView, PlacementView, ProcessEntry, ProcessView } from '@keeper/proto'
+import { getOrInsert } from '../base/maps.js'
 
 export interface ProcessLists {
   readonly sessions: readonly InstanceView[]
@@ -18,7 +19,7 @@ export function joinProcesses({
 }: ProcessLists): ProcessEntry[] {
   const all = new Map<string, ProcessEntry>()
   const entryOf = ({ role = '', name = '' }: Pick<ProcessEntry, 'role' | 'name'>): ProcessEntry =>
-    all.getOrInsertComputed(`${role}/${name}`, () => ({ role, name }))
+    getOrInsert(all, `${role}/${name}`, () => ({ role, name }))
   for (const session of sessions) {
     const { cluster, role, instance = '' } = session.identity ?? {}
     entryOf({ role: `${cluster}/${role}`, name: instance })[session.fenced ? 'fenced' : 'session'] = session

@@ -1,4 +1,5 @@
 import { encodeText } from '../base/codec.js'
+import { getOrInsert } from '../base/maps.js'
 import type { KeyValue, StoreReader } from '../store/types.js'
 import type { ConfigRecord } from './records/config.js'
 import type { InstanceRecord } from './records/process.js'
@@ -51,10 +52,10 @@ export function readRecord<K extends RecordKind>(
 ): Stored<RecordTypes[K]> | undefined {
   const path = segments.join('/')
   if (pass?.store !== store || namespace !== DEFAULT_NAMESPACE) return readStored(store, namespace, kind, path)
-  const known = pass.records.getOrInsertComputed(kind, () =>
+  const known = getOrInsert(pass.records, kind, () =>
     countRecords(store, namespace, kind) > 0 ? new Map() : undefined,
   )
-  const stored = known?.getOrInsertComputed(path, () => readStored(store, namespace, kind, path))
+  const stored = known && getOrInsert(known, path, () => readStored(store, namespace, kind, path))
   return stored as Stored<RecordTypes[K]> | undefined
 }
 

@@ -1,5 +1,6 @@
 /** Finds the processes and agents whose sessions an access file would end. */
 
+import { getOrInsert } from '../base/maps.js'
 import type { StoreReader } from '../store/types.js'
 import { Grants, joinsAs } from './grants.js'
 import { pathOf, roleOf } from './process.js'
@@ -18,7 +19,7 @@ export function readShutOut(store: StoreReader, lines: readonly AccessLine[]): S
   const grantsOf = (principals: readonly string[], role: string): Grants => {
     const key = JSON.stringify([principals, role])
     const implied = principals[0] === `role:${role}` ? [joinsAs(role)] : []
-    return known.getOrInsertComputed(key, () => new Grants([...lines, ...implied], principals))
+    return getOrInsert(known, key, () => new Grants([...lines, ...implied], principals))
   }
   const mayJoin = ({ identity, principal, principals }: SessionRecord): boolean => {
     const path = pathOf(identity)

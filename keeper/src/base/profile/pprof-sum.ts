@@ -183,8 +183,9 @@ export function folded(file: PprofFile, earlier: PprofFile = { ...file, samples:
     const places = locations.map((lines) => lines.map(({ of, line }) => `${of.name}:${line}`).join())
     for (const { stack, values } of samples) {
       const key = stack.map((at) => places[at]).join()
-      const same = sums.getOrInsertComputed(key, () => ({ stack, values: [] }))
+      const same = sums.get(key) ?? { stack, values: [] }
       for (const [at, value] of values.entries()) same.values[at] = (same.values[at] ?? 0) + sign * value
+      sums.set(key, same)
     }
   }
   const samples = [...sums.values()].filter(({ values }) => values.some((value) => value > 0))

@@ -49,7 +49,8 @@ export function profileOfPprof(file: PprofFile): Profile {
   const functions = new Map<PprofFunction, { readonly frame: number; firstLine: number }>()
   const framesAt = file.locations.map((lines) =>
     lines.map(({ of, line }) => {
-      const known = functions.getOrInsertComputed(of, () => ({ frame: functions.size, firstLine: line }))
+      const known = functions.get(of) ?? { frame: functions.size, firstLine: line }
+      functions.set(of, known)
       known.firstLine = Math.min(known.firstLine, line)
       return known.frame
     }),

@@ -168,15 +168,19 @@ async function confirm({ client, output }: Context, header: SnapshotHeader): Pro
 }
 
 async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece__Output>, output: Output) {
-  await using handle = await open(partial, 'w', 0o600)
+  const handle = await open(partial, 'w', 0o600)
   let [bytes, records, total] = [0, 0, 0]
-  for await (const piece of pieces) {
-    await handle.writeFile(piece.bytes)
-    bytes += piece.bytes.length
-    records = Number(piece.records)
-    total = Math.max(total, Number(piece.recordsTotal))
-    output.progress(`${records} of ${total} records`)
+  try {
+    for await (const piece of pieces) {
+      await handle.writeFile(piece.bytes)
+      bytes += piece.bytes.length
+      records = Number(piece.records)
+      total = Math.max(total, Number(piece.recordsTotal))
+      output.progress(`${records} of ${total} records`)
+    }
+    await syncFile(handle)
+  } finally {
+    await handle.close()
   }
-  await syncFile(handle)
   return { bytes, records }
 }

@@ -46,7 +46,9 @@ export class SiteReadings {
   }
 
   #refresh(site: Site): Promise<void> {
-    return this.#running.getOrInsertComputed(site, () => this.#read(site).finally(() => this.#running.delete(site)))
+    const running = this.#running.get(site) ?? this.#read(site).finally(() => this.#running.delete(site))
+    this.#running.set(site, running)
+    return running
   }
 
   async #read(site: Site): Promise<void> {

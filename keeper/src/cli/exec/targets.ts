@@ -170,11 +170,15 @@ function replace(prepared: Prepared): Promise<void> {
 }
 
 async function overwrite({ path, text, mode }: Prepared): Promise<void> {
-  await using handle = await open(path, constants.O_WRONLY | constants.O_NOFOLLOW)
-  if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
-  await handle.writeFile(text)
-  await handle.truncate(Buffer.byteLength(text))
-  await syncFile(handle)
+  const handle = await open(path, constants.O_WRONLY | constants.O_NOFOLLOW)
+  try {
+    if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
+    await handle.writeFile(text)
+    await handle.truncate(Buffer.byteLength(text))
+    await syncFile(handle)
+  } finally {
+    await handle.close()
+  }
 }
 
 /** Linux's limit on nested symlinks. */

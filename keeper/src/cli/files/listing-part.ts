@@ -24,7 +24,8 @@ export function listingPart({ files }: SourceTree, isWanted: (name: string) => b
   const skimmed = new Map<string, Skimmed>()
   const refsOf = (name: string): readonly string[] => {
     const texts = (filesByName.get(name) ?? []).map(({ bytes }) => sourceText(bytes))
-    const one = skimmed.getOrInsertComputed(name, () => skim(name, texts.join('\n')))
+    const one = skimmed.get(name) ?? skim(name, texts.join('\n'))
+    skimmed.set(name, one)
     return one.refs
   }
   reach([...filesByName.keys()].filter(isWanted), refsOf)

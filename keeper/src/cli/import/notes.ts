@@ -49,8 +49,8 @@ export class Notes {
   }
 
   add(reason: NoteReason, path?: string): void {
-    const paths = this.#paths.getOrInsertComputed(reason, () => new Set())
-    if (path !== undefined) paths.add(path)
+    const paths = this.#paths.get(reason) ?? new Set()
+    this.#paths.set(reason, path === undefined ? paths : paths.add(path))
   }
 
   list(): Note[] {

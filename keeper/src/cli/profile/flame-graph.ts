@@ -20,7 +20,8 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
       const found = frames[frame] ?? ['', '', 0]
       const where = placeOf(found)
       const name = found[0] === '(anonymous)' ? `(anonymous) ${where.split('/').at(-1)}` : found[0]
-      const child = node.children.getOrInsertComputed(frame, () => ({ name, where, us: 0, children: new Map() }))
+      const child = node.children.get(frame) ?? { name, where, us: 0, children: new Map() }
+      node.children.set(frame, child)
       child.us += us
       node = child
     }

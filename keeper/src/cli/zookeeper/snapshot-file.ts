@@ -40,7 +40,8 @@ function* piecesOf({ sessions, nodes }: SnapshotContent): Generator<Buffer> {
   const acls = new Map<string, { readonly id: number; readonly acl: Acl }>()
   const aclIds = nodes.map(({ node: { acl } }) => {
     const key = JSON.stringify(acl)
-    const known = acls.getOrInsertComputed(key, () => ({ id: acls.size + 1, acl }))
+    const known = acls.get(key) ?? { id: acls.size + 1, acl }
+    acls.set(key, known)
     return known.id
   })
   const to = new JuteWriter().raw(Buffer.from('ZKSN')).int(FORMAT).long(DATABASE_ID)

@@ -278,11 +278,12 @@ const inDefaults = new WeakMap<ConfigSchema, readonly RefAt[]>()
 
 /** Returns the references in a schema's defaults. They are cached, because many configs may share the schema. */
 function refsOfDefaults(schema: ConfigSchema): readonly RefAt[] {
-  return inDefaults.getOrInsertComputed(schema, () => {
-    const refs: RefAt[] = []
-    eachDefault(schema.source, '', (value, at) => refsIn(value, at, (one) => refs.push(one)))
-    return refs
-  })
+  const known = inDefaults.get(schema)
+  if (known) return known
+  const refs: RefAt[] = []
+  eachDefault(schema.source, '', (value, at) => refsIn(value, at, (one) => refs.push(one)))
+  inDefaults.set(schema, refs)
+  return refs
 }
 
 function eachDefault(schema: Json, pointer: string, visit: (value: Json, pointer: string) => void): void {

@@ -82,7 +82,9 @@ function matchShared(
 ): void {
   const ids = new Map<string, number>()
   const allOld = before.slice(block.before, block.beforeEnd).map((line) => {
-    return ids.getOrInsert(line, ids.size)
+    const id = ids.get(line) ?? ids.size
+    if (id === ids.size) ids.set(line, id)
+    return id
   })
   const fresh: number[] = []
   const freshAt: number[] = []

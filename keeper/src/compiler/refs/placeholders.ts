@@ -127,7 +127,8 @@ export function secretsOf(values: readonly Json[]): SecretUse[] {
   for (const value of values)
     eachTemplate(value, (text, pointer) => {
       for (const { name } of placeholdersIn(text).filter((one) => one.kind === 'secret')) {
-        found.getOrInsertComputed(name, () => new Set()).add(pointer)
+        const pointers = found.get(name) ?? new Set()
+        found.set(name, pointers.add(pointer))
       }
     })
   return [...found]

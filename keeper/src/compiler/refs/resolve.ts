@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/maps.js'
 import type { ConfigOverlay } from '../../model/records/config.js'
 import { whenKey } from '../overlays/overlays.js'
 import { child, copy, isArray, isObject, type Json, shown } from '../text/json.js'
@@ -49,7 +50,7 @@ export class BoundRefs {
 
   #indexOf(overlay: ConfigOverlay): number {
     const key = `${overlay.of} ${overlay.file} ${overlay.at ?? ''} ${whenKey(overlay.when)}`
-    return this.#byKey.getOrInsertComputed(key, () => this.#first + this.overlays.push(overlay) - 1)
+    return getOrInsert(this.#byKey, key, () => this.#first + this.overlays.push(overlay) - 1)
   }
 
   /** Looks up a reference's value. Returns null for an unbound reference, whose error is already reported. */

@@ -1,5 +1,6 @@
 import { parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../base/codec.js'
+import { getOrInsert } from '../../base/maps.js'
 import type { ConfigOverlay } from '../../model/records/config.js'
 import { parseJson } from '../formats/json.js'
 import { unitsIn } from '../schema/convert.js'
@@ -33,8 +34,8 @@ const known = new WeakMap<CompiledConfig, Map<string, RefTarget>>()
 
 /** What a compiled config has at `pointer`. It is looked up once, however many configs reference it. */
 export function refTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTarget {
-  const targets = known.getOrInsertComputed(config, () => new Map())
-  return targets.getOrInsertComputed(pointer, () => newTarget(config, blobs, pointer))
+  const targets = getOrInsert(known, config, () => new Map())
+  return getOrInsert(targets, pointer, () => newTarget(config, blobs, pointer))
 }
 
 function newTarget(config: CompiledConfig, blobs: Blobs, pointer: string): RefTarget {
@@ -71,7 +72,7 @@ function unitsAt({ schemaHash = '', variants }: CompiledConfig, blobs: Blobs, po
 function variantValuesOf(config: CompiledConfig, blobs: Blobs, pointer: string): VariantValue[] {
   const byHash = new Map<string, Omit<VariantValue, 'overlays'>>()
   return config.variants.map(({ overlays, hash }) => {
-    const known = byHash.getOrInsertComputed(hash, () => {
+    const known = getOrInsert(byHash, hash, () => {
       const value = at(parseExact(decodeText(blobs.get(hash) ?? new Uint8Array())), pointer)
       return { value, text: value === undefined ? '' : canonicalText(value) }
     })

@@ -138,10 +138,8 @@ function outlineOf(values: readonly Json[], sections: readonly OutlineSection[])
     for (const name of path) {
       value = below(value, name)
       const place: NodePlace = { name, from: offset, start: offset, end: offset }
-      const next = members.getOrInsertComputed(name, () => ({
-        ...containerNode(isArray(value) ? 'list' : 'map', []),
-        place,
-      }))
+      const next = members.get(name) ?? { ...containerNode(isArray(value) ? 'list' : 'map', []), place }
+      members.set(name, next)
       members = next.members as Map<string, Node>
     }
     return members

@@ -57,8 +57,9 @@ export class FolderWatch implements FolderFollower {
   follow(path: string, real: string, id: string): Promise<void> {
     this.#seen.add(real)
     if (this.#watches.get(real)?.id !== id) this.#stop(real)
-    const followed = this.#watches.getOrInsertComputed(real, () => this.#start(path, real, id))
+    const followed = this.#watches.get(real) ?? this.#start(path, real, id)
     followed.path = path
+    this.#watches.set(real, followed)
     return followed.ready
   }
 

@@ -49,7 +49,8 @@ export function groupFiles(
     if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.issue]))
     else if (naming.kind === 'ignored') findings.push(...ignoredNotes(shownPath(file.path), naming.why))
     else {
-      const group = groups.getOrInsertComputed(naming.name, () => emptyGroup(naming.name))
+      const group = groups.get(naming.name) ?? emptyGroup(naming.name)
+      groups.set(naming.name, group)
       if (naming.kind === 'schema') group.schemas.push({ file, format: 'json' })
       else add(group, file, naming, naming.format === 'properties' && isFlat(naming.name))
     }

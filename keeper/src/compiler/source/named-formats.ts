@@ -1,6 +1,7 @@
 /** The setting `formats`, which names the format of files whose extension does not. */
 
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { type Format, namedFormats, parseConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
 import { at, child, isObject, type Json, shown } from '../text/json.js'
@@ -46,7 +47,7 @@ const known = new WeakMap<Uint8Array, NamedFormats>()
  */
 export function formatsIn(settings: Uint8Array | undefined): NamedFormats {
   if (!settings || settings.length > limits.formatSettingsBytesMax) return noFormats
-  return known.getOrInsertComputed(settings, () => read(sourceText(settings)))
+  return getOrInsert(known, settings, () => read(sourceText(settings)))
 }
 
 function read(text: string): NamedFormats {

@@ -1,6 +1,7 @@
 /** Parses role files. Arguments and variables are strings there, so `1.10` must not become the number 1.1. */
 
 import { commandKeys } from '@keeper/agent/programs'
+import { getOrInsert } from '../../base/maps.js'
 import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
 import { type Format, isTextFormat, parseConfig, parseUserConfig } from '../formats/parse.js'
 import type { Issue } from '../text/finding.js'
@@ -46,7 +47,7 @@ class RoleParser {
   }
 
   readonly #indexOf: OnLiteral = (literal, value) =>
-    this.#indices.getOrInsertComputed(literal, () => this.#literals.push([literal, value]) - 1)
+    getOrInsert(this.#indices, literal, () => this.#literals.push([literal, value]) - 1)
 
   #restore(value: Json, pointer: string): Json {
     if (typeof value === 'number') return this.#literal(value, pointer)

@@ -105,7 +105,8 @@ export class TreeGroups {
     return added
       .flatMap(({ name }) => prefixesOf(name))
       .every((prefix) => {
-        const written = this.#spellings.getOrInsert(foldedName(prefix), prefix)
+        const written = this.#spellings.get(foldedName(prefix)) ?? prefix
+        this.#spellings.set(foldedName(prefix), written)
         return written === prefix
       })
   }

@@ -156,7 +156,8 @@ function* profilesOf(
     const own = documents.filter((one) => !common.has(one))
     const patches = new Map(own.map(({ at }) => [at, newTable({ at, anchor: at })]))
     for (const [path, node] of changes(base, merged(documents, report))) {
-      const patch = patches.getOrInsertComputed(node.at, () => newTable({ at: node.at, anchor: node.at }))
+      const patch = patches.get(node.at) ?? newTable({ at: node.at, anchor: node.at })
+      patches.set(node.at, patch)
       put(patch, path, node)
     }
     const alone = new Set([env])

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { exactJson } from '@keeper/proto/wire'
 import { encodeText } from '../../base/codec.js'
+import { getOrInsert } from '../../base/maps.js'
 import { isArray, isObject, type Json, type JsonObject } from './json.js'
 
 /**
@@ -52,5 +53,5 @@ const hashes = new WeakMap<Uint8Array, string>()
 
 /** SHA-256 of bytes that never change, computed once for each array. */
 export function hashOf(bytes: Uint8Array): string {
-  return hashes.getOrInsertComputed(bytes, () => sha256(bytes))
+  return getOrInsert(hashes, bytes, () => sha256(bytes))
 }

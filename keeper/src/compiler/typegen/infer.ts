@@ -1,5 +1,6 @@
 /** Drafts a schema from the values of a config. docs/reference/drafts.md has the rules. */
 
+import { getOrInsert } from '../../base/maps.js'
 import { INT64 } from '../schema/int64.js'
 import { child, hasBigInt, isArray, isObject, type Json, type JsonObject, shown, typeName } from '../text/json.js'
 import { GO_DURATION, isGoDuration, toUnit } from '../text/units.js'
@@ -157,7 +158,7 @@ const itemsOf = (container: Sample, values: readonly Json[], written: readonly J
 function byKey(values: readonly Json[]): Map<string, Json[]> {
   const members = new Map<string, Json[]>()
   for (const [key, value] of values.filter(isObject).flatMap((object) => Object.entries(object)))
-    members.getOrInsertComputed(key, () => []).push(value)
+    getOrInsert(members, key, () => []).push(value)
   return members
 }
 

@@ -1,6 +1,7 @@
 /** Finds the numbers that the files write as floats. JSON has lost that: `1.0` is published as 1. */
 
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import type { ConfigFile } from '../../model/records/config.js'
 import type { OnLiteral } from '../formats/json.js'
 import { isTextFormat, parseUserConfig, storedFormatOf } from '../formats/parse.js'
@@ -28,9 +29,7 @@ export class WrittenValues {
   }
 
   of(name: string): readonly Json[] {
-    return this.#known.getOrInsertComputed(name, () =>
-      (this.#files.get(name) ?? []).flatMap((file) => this.#read(name, file)),
-    )
+    return getOrInsert(this.#known, name, () => (this.#files.get(name) ?? []).flatMap((file) => this.#read(name, file)))
   }
 
   /** Replaces each value that is one reference by what that refers to. */

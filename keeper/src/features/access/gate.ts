@@ -7,6 +7,7 @@ import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
+import { getOrInsert } from '../../base/maps.js'
 import { type Certificates, certificateRejection, NONE_SHOWN } from '../../base/tls.js'
 import { accessWarningsOf } from '../../model/access-warnings.js'
 import { Grants, joinsAs, linesOf, reservedBy } from '../../model/grants.js'
@@ -298,7 +299,7 @@ export class AccessGate implements Gate, Authority {
     if (!this.isEnforced) return everything
     const key = JSON.stringify([principals, implied])
     if (this.#grants.size >= limits.principalsCachedMax) this.#grants.clear()
-    return this.#grants.getOrInsertComputed(key, () => new Grants([...(this.#lines ?? []), ...implied], principals))
+    return getOrInsert(this.#grants, key, () => new Grants([...(this.#lines ?? []), ...implied], principals))
   }
 
   #read(): void {

@@ -1,6 +1,7 @@
 /** Decides which roles a host may run. The `on` field of the access lines that admit its agent lists them. */
 
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { Grants, hostOf, linesOf } from '../../model/grants.js'
 import { type AccessLine, fits } from '../../model/records/access.js'
 import { ALL_NAMES } from '../../session/rights.js'
@@ -42,7 +43,7 @@ function rightsBy(lines: readonly AccessLine[], host: string, principals: readon
   const bars = (role: string): boolean => {
     if (!on) return false
     if (covered.size >= limits.principalsCachedMax) covered.clear()
-    return !covered.getOrInsertComputed(role, () => lineFor(own, role) !== undefined)
+    return !getOrInsert(covered, role, () => lineFor(own, role) !== undefined)
   }
   return { on, bars, mayRun: (role) => isLetIn && !bars(role) }
 }
@@ -57,7 +58,7 @@ export function hostRule(gate: AccessGate): HostRule {
     if (known.generation !== generation || known.hosts.size > 2 * limits.hostsMax)
       known = { generation, hosts: new Map() }
     // The host of an administrator, who has `all` on all names, may run every role.
-    return known.hosts.getOrInsertComputed(JSON.stringify([host, principals]), () =>
+    return getOrInsert(known.hosts, JSON.stringify([host, principals]), () =>
       gate.rightsOf(principals).may('all', ALL_NAMES) ? unlimited : rightsBy(lines, host, principals),
     )
   }

@@ -3,6 +3,7 @@
  * line names requires the permission on `source:NAME`. For any other source, the permissions on its configs decide.
  */
 
+import { getOrInsert } from '../../base/maps.js'
 import type { Grants } from '../../model/grants.js'
 import { historyAt, historyRevisions } from '../../model/history.js'
 import { everything, readNamespaces, readPaths, readRecord, readRecords } from '../../model/read.js'
@@ -145,8 +146,8 @@ class Content {
       if (this.ownFiles.length > 0 && this.ownFiles.every(isCovered)) return true
       return this.#publishers.includes(principal) && grants.hasSome(permission)
     }
-    const known = this.#covered.getOrInsertComputed(grants, () => new Map())
-    return known.getOrInsertComputed(permission, () => this.configs.every(isCovered))
+    const known = getOrInsert(this.#covered, grants, () => new Map())
+    return getOrInsert(known, permission, () => this.configs.every(isCovered))
   }
 }
 

@@ -48,10 +48,11 @@ export class Discovery {
   #loadsOf(role: string): Promise<Loads> {
     const now = this.#options.clock.monotonic()
     for (const [name, { atMs }] of this.#loads) if (now - atMs >= limits.loadsEveryMs) this.#loads.delete(name)
-    const known = this.#loads.getOrInsertComputed(role, () => ({
+    const known = this.#loads.get(role) ?? {
       atMs: now,
       loads: this.#options.presence.loadsOf(role).then(({ loads }) => loads),
-    }))
+    }
+    this.#loads.set(role, known)
     return known.loads
   }
 }

@@ -3,6 +3,7 @@
 import { posix } from 'node:path'
 import type { Program } from '@keeper/agent'
 import { ownFileAdvice, sharedPathsOf, shareOf } from '@keeper/agent/programs'
+import { getOrInsert } from '../../base/maps.js'
 import { roleOf } from '../../model/process.js'
 import type { Fleet } from './fleet.js'
 
@@ -39,6 +40,6 @@ export class FileOwners {
     const ability = abilities?.get(host)
     const [folder = '/'] = ability ? shareOf(ability, roleOf(path)).folders : []
     const key = `${host} ${posix.resolve(folder, file)}`
-    return this.#owners.getOrInsertComputed(key, () => new Set())
+    return getOrInsert(this.#owners, key, () => new Set())
   }
 }

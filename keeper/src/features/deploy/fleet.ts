@@ -2,6 +2,7 @@
 
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
+import { getOrInsert } from '../../base/maps.js'
 import { type Health, healthOf, type Moment } from '../../model/health.js'
 import { principalsOfOldAgent } from '../../model/old-records.js'
 import { problemPath } from '../../model/problems/list.js'
@@ -169,7 +170,7 @@ export class FleetCache {
     return {
       ...moment,
       rightsOf: (host) =>
-        rights.getOrInsertComputed(host, () => this.#hostRule(host, (agents.get(host) ?? hosts.get(host))?.principals)),
+        getOrInsert(rights, host, () => this.#hostRule(host, (agents.get(host) ?? hosts.get(host))?.principals)),
       hosts: this.#hosts,
       abilities: this.#abilities,
       preflights: this.#preflights,

@@ -3,6 +3,7 @@
 import type { JobRules, ProcessCause } from '@keeper/agent'
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { isFuture } from '../../model/clocks.js'
 import { nextUnfired, withFired } from '../../model/firings.js'
 import { attemptsHere, attemptsOf, endOf, runOf } from '../../model/job.js'
@@ -283,7 +284,7 @@ const firings = new Map<string, number | string>()
 /** Returns the time of the next firing, or a string that says why there is none. */
 function nextFiring(schedule: Schedule, afterWallMs: number): number | string {
   if (firings.size >= limits.firingsKeptMax) firings.clear()
-  return firings.getOrInsertComputed(`${textOf(schedule)} ${afterWallMs}`, () => computeFiring(schedule, afterWallMs))
+  return getOrInsert(firings, `${textOf(schedule)} ${afterWallMs}`, () => computeFiring(schedule, afterWallMs))
 }
 
 function computeFiring({ cron, timeZone: timezone }: Schedule, afterWallMs: number): number | string {

@@ -192,12 +192,12 @@ export class Moves {
     const hasFailed =
       job?.fault?.kind === 'job-failed' || (job?.isDue && (currentRun(instance)?.job?.failures ?? 0) > 0)
     if (!hasFailed || !this.#hasOtherHost(instance)) return false
-    return this.#jobsBetterElsewhere.getOrInsertComputed(
-      instance,
-      () =>
-        this.#checks.fitness(host, instance, instance.placement).state === 'unable' &&
-        this.elsewhere(instance).host !== '',
-    )
+    const isBetter =
+      this.#jobsBetterElsewhere.get(instance) ??
+      (this.#checks.fitness(host, instance, instance.placement).state === 'unable' &&
+        this.elsewhere(instance).host !== '')
+    this.#jobsBetterElsewhere.set(instance, isBetter)
+    return isBetter
   }
 
   #hasOtherHost({ placement }: PlacedInstance): boolean {

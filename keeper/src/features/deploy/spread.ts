@@ -2,6 +2,7 @@ import type { ProcessCause } from '@keeper/agent'
 import { briefList } from '../../base/brief-list.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { getOrInsert } from '../../base/maps.js'
 import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
 import type { HostChecks } from './checks.js'
 import { type DeployedInstance, type Fleet, mayRun } from './fleet.js'
@@ -92,10 +93,7 @@ export class HostChooser {
     const key = JSON.stringify([own, this.#role.apart.map((label) => record.labels[label])])
     const isBetter = ([host, other]: readonly [string, HostRecord]): boolean =>
       compareCosts(this.#crowdingOf(host, other, from), own) < 0
-    return this.#lessCrowded.getOrInsertComputed(
-      key,
-      () => new Set(this.candidates.filter(isBetter).map(([host]) => host)),
-    )
+    return getOrInsert(this.#lessCrowded, key, () => new Set(this.candidates.filter(isBetter).map(([host]) => host)))
   }
 
   /** True if the host has the memory for the release, and no fault that is known without a preflight. */

@@ -280,7 +280,8 @@ class Problems implements Reconciler {
       if (!isDeepStrictEqual(profiled.profile, before.profile)) return write(profiled)
       if (!finding) {
         if (isUnsampled || this.#lacksEvidence(before, unreachable, now)) return []
-        const gone = this.#gone.getOrInsert(key, now)
+        const gone = this.#gone.get(key) ?? now
+        this.#gone.set(key, gone)
         if (this.#awaitsSuccessor(namespace, before, found)) return []
         // `slow` needs no debounce, because one sample already covers a longer time.
         const debounceMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemResolvedMs)

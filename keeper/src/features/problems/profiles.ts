@@ -100,12 +100,8 @@ export class ProblemProfiles {
     const due = records.flatMap((record) => {
       const profile = this.of(record)
       if (!profile || record.endedMs || isReadable(profile)) return []
-      const attempts = this.#attempts.getOrInsertComputed(keyOf(record), () => ({
-        profile,
-        isRunning: false,
-        failed: [],
-        dueAt: now,
-      }))
+      const attempts = this.#attempts.get(keyOf(record)) ?? { profile, isRunning: false, failed: [], dueAt: now }
+      this.#attempts.set(keyOf(record), attempts)
       const shared = profile.kind === 'heap' ? heaps.get(leakOf(record)) : undefined
       if (shared) attempts.profile = shared
       return shared || attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }

@@ -122,6 +122,7 @@ export class HealthCounts implements Controller {
 const noPaths = (): Paths => ({ healthy: new Set(), others: new Set() })
 
 function add(roles: Map<string, Paths>, path: string): void {
-  const paths = roles.getOrInsertComputed(roleOf(path), () => noPaths())
+  const paths = roles.get(roleOf(path)) ?? noPaths()
+  roles.set(roleOf(path), paths)
   paths.others.add(path)
 }

@@ -8,6 +8,7 @@ import type {
   ProcessList,
   ProcessView,
 } from '@keeper/proto'
+import { getOrInsert } from '../../base/maps.js'
 import { hasQuorum, runsWantedProgram, uncheckedHealth } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
 import { instanceOf, readProcess, readProgramPid, roleOf } from '../../model/process.js'
@@ -144,7 +145,7 @@ function sessionViews(context: ListContext, rows: readonly LiveRow[], target: st
         identity: { ...identity, pid },
         sessionId,
         connected,
-        member: names.getOrInsertComputed(member, () => context.hub.nameOf(member)),
+        member: getOrInsert(names, member, () => context.hub.nameOf(member)),
         startedUnixMs,
         ...seen,
       },

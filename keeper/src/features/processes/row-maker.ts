@@ -177,9 +177,8 @@ export class RowMaker {
   /** By the revision of the role file that the process is meant to have, because a new metric may need a new program. */
   #specOf({ path, labels }: Session): RoleSpec {
     const role = roleOf(path)
-    const desired = this.#roleFiles.getOrInsertComputed(role, () =>
-      desiredConfig(this.#store, DEFAULT_NAMESPACE, roleFileName(role)),
-    )
+    const desired = this.#roleFiles.get(role) ?? desiredConfig(this.#store, DEFAULT_NAMESPACE, roleFileName(role))
+    this.#roleFiles.set(role, desired)
     return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash))
   }
 

@@ -97,9 +97,10 @@ export class ProcessRows implements Rows {
     const rows: LiveRow[] = []
     const alike = new Map<string, { readonly row: LiveRow; count: number; provenAgoMs: number }>()
     const fold = (key: string, provenAgoMs: number, make: () => LiveRow): void => {
-      const group = alike.getOrInsertComputed(key, () => ({ row: make(), count: 0, provenAgoMs }))
+      const group = alike.get(key) ?? { row: make(), count: 0, provenAgoMs }
       group.count++
       group.provenAgoMs = Math.max(group.provenAgoMs, provenAgoMs)
+      alike.set(key, group)
     }
     for (const session of hub.sessions.all()) {
       const isNamed = named.has(session.path)

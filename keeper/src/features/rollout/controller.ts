@@ -85,19 +85,18 @@ export class RolloutSteps implements Reconciler {
     const [{ store }, moment] = [member, quorum.moment()]
     const statuses = new StatusReader(store, moment, rows)
     const round = { store, moment, now, statuses, rows: byPath(rows), rollout, deployments, isComplete }
-    const watched: Watched = this.#watched.getOrInsertComputed(id, () => ({
+    const watched: Watched = this.#watched.get(id) ?? {
       old: new OldProblems(store, wallMs),
       examinations: new Map(),
       canary: new CanaryWatch(this.#options.compareCanary, this.#scope),
       evaluated: [],
-    }))
+    }
+    this.#watched.set(id, watched)
     const { old, examinations } = watched
     const outside = harmOf(old.bystandersOf(store, names, moment.nowMs))
     watched.evaluated = roles.map((part) => {
-      const examination = examinations.getOrInsertComputed(
-        part.role,
-        () => new Examination(old, { [part.role]: part.errorDoubt }),
-      )
+      const examination = examinations.get(part.role) ?? new Examination(old, { [part.role]: part.errorDoubt })
+      examinations.set(part.role, examination)
       const evaluation = evaluate(examination, part, round, outside)
       watched.canary.advance(rollout, part, evaluation.pair, evaluation.progress.goodMs)
       return evaluation

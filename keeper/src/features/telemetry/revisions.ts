@@ -70,7 +70,8 @@ export class RevisionSums {
   }
 
   #sumsOf(name: string): Sums {
-    const sums = this.#all.getOrInsertComputed(name, () => new Map())
+    const sums = this.#all.get(name) ?? new Map()
+    this.#all.set(name, sums)
     if (this.#all.size > limits.revisionNamesMax) this.#all.delete(this.#all.keys().next().value ?? '')
     return sums
   }
@@ -85,14 +86,9 @@ export function mergeRevisions(lists: readonly SumList[]): SumList {
 const listOf = (sums: Sums): SumList => [...sums].map(([key, sum]) => [key, { ...sum, processes: [...sum.processes] }])
 
 function sumOf(sums: Sums, key: string): Sum<Set<string>> {
-  return sums.getOrInsertComputed(key, () => ({
-    samples: 0,
-    cpu: 0,
-    rssBytes: 0,
-    lagUs: 0,
-    processes: new Set(),
-    metrics: {},
-  }))
+  const sum = sums.get(key) ?? { samples: 0, cpu: 0, rssBytes: 0, lagUs: 0, processes: new Set(), metrics: {} }
+  sums.set(key, sum)
+  return sum
 }
 
 function addList(sums: Sums, list: SumList): void {

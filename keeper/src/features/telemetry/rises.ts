@@ -53,7 +53,8 @@ export class Rises {
 
   /** Looks at a sample, and starts the captures that it calls for. */
   note(session: Session, sample: Sample): void {
-    const all = this.#watched.getOrInsertComputed(session, () => ({}))
+    const all = this.#watched.get(session) ?? {}
+    this.#watched.set(session, all)
     const now = this.#options.clock.monotonic()
     for (const kind of kinds) {
       const value = measuredOf(kind, session, sample)

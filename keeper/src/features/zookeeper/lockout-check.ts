@@ -76,7 +76,8 @@ export class LockoutCheck {
     for (const connected of port.clients()) {
       const { client, session } = connected
       const key = JSON.stringify(client.principals)
-      const after = byPrincipals.getOrInsertComputed(key, () => access.rightsOf(client.principals, lines))
+      const after = byPrincipals.get(key) ?? access.rightsOf(client.principals, lines)
+      byPrincipals.set(key, after)
       const loss = this.#lossOf(connected, after)?.slice(0, 300)
       if (loss)
         found.push(`the ZooKeeper client ${client.name} at ${memberName}, session ${hexOf(session)}, loses ${loss}`)

@@ -70,7 +70,8 @@ const decoded = new WeakMap<StoreReader, Map<string, Rollout>>()
 const DECODED_MAX = 256
 
 function rolloutOf(store: StoreReader, kv: KeyValue): Rollout {
-  const known = decoded.getOrInsertComputed(store, () => new Map<string, Rollout>())
+  const known = decoded.get(store) ?? new Map<string, Rollout>()
+  decoded.set(store, known)
   const key = decodeText(kv.key)
   const before = known.get(key)
   if (before?.modRevision === kv.modRevision) return before

@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { getOrInsert } from '../../base/maps.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Health, hasQuorum, type Moment, readHealth, readPossiblyUnhealthy, uncheckedHealth } from '../health.js'
 import { instanceOf, type Process, readProcess, roleOf } from '../process.js'
@@ -39,15 +40,15 @@ export class StatusReader {
 
   roleAt(path: string): RoleSpec {
     const name = roleOf(path)
-    return this.#roles.getOrInsertComputed(name, () => readRole(this.#store, name))
+    return getOrInsert(this.#roles, name, () => readRole(this.#store, name))
   }
 
   processAt(path: string): Process {
-    return this.#processes.getOrInsertComputed(path, () => readProcess(this.#store, path))
+    return getOrInsert(this.#processes, path, () => readProcess(this.#store, path))
   }
 
   #unlistedOf(role: string): ReadonlyMap<string, Fault> {
-    return this.#unlisted.getOrInsertComputed(role, () => readUnlisted(this.#store, role))
+    return getOrInsert(this.#unlisted, role, () => readUnlisted(this.#store, role))
   }
 
   /** `health` replaces the one that the records give. */
@@ -70,7 +71,7 @@ export class StatusReader {
 
   /** By path: the processes of a role that may not be fine, or of which metrics are expected. All others are fine. */
   ofRole(role: string): Map<string, ProcessStatus> {
-    return this.#ofRoles.getOrInsertComputed(role, () => this.#readRole(role))
+    return getOrInsert(this.#ofRoles, role, () => this.#readRole(role))
   }
 
   #readRole(role: string): Map<string, ProcessStatus> {

@@ -97,7 +97,8 @@ const sessions = new WeakMap<Labels, Subject>()
 export function liveSubjects(view: TouchView): Map<string, Subject> {
   const subjects = new Map<string, Subject>()
   for (const labels of view.processes()) {
-    const subject = sessions.getOrInsertComputed(labels, () => subjectOf(labels, true))
+    const subject = sessions.get(labels) ?? subjectOf(labels, true)
+    sessions.set(labels, subject)
     if (subject.role !== AGENT_ROLE) subjects.set(subject.path, subject)
   }
   // The members list only the readers of the default namespace.

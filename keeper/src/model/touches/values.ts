@@ -4,6 +4,7 @@ import type { Program } from '@keeper/agent'
 import { ALL_KEYS, exactJson, parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { atPointer } from '../../base/json-pointer.js'
+import { getOrInsert } from '../../base/maps.js'
 import { hashFor, type Labels } from '../audience.js'
 import { isSupervisor } from '../process.js'
 import type { ConfigRecord } from '../records/config.js'
@@ -55,9 +56,9 @@ export class Values {
     const { record, before } = this.#changes.get(name) ?? {}
     if (!record || !before || !(record.keepsSource || before.record.keepsSource)) return false
     const isUnderExec = (): boolean => isSupervisor(this.#view.process(path).live?.identity)
-    if (file === undefined && !this.#isUnderExec.getOrInsertComputed(path, isUnderExec)) return false
+    if (file === undefined && !getOrInsert(this.#isUnderExec, path, isUnderExec)) return false
     const respelling = (): Respelling => this.#view.respelling(before.record, record, this.#blob)
-    return this.#respellings.getOrInsertComputed(name, respelling)(labels, file)
+    return getOrInsert(this.#respellings, name, respelling)(labels, file)
   }
 
   /** The hash of the value that was live at a time; empty if the history does not reach back so far. */
@@ -97,7 +98,7 @@ export class Values {
     const rules = isAll ? ALL_KEYS : marks && startOnlyOf(marks)
     if (!rules) return []
     const hashes = [this.before(name, labels), this.after(name, labels)]
-    return this.#startOnly.getOrInsertComputed([name, isAll, ...hashes].join(), () => {
+    return getOrInsert(this.#startOnly, [name, isAll, ...hashes].join(), () => {
       const [before, after] = hashes.map((hash) => (hash === '' ? undefined : this.#blob(hash)))
       return before && after ? startOnlyChanges(parseValue(before), parseValue(after), rules) : []
     })
@@ -108,7 +109,7 @@ export class Values {
     const [name = '', pointer = ''] = what.split(/#(.*)/s)
     const hash = name === '' ? '' : hashOf(name)
     if (hash === '' || pointer === '') return hash
-    return this.#parts.getOrInsertComputed(hash + pointer, () => {
+    return getOrInsert(this.#parts, hash + pointer, () => {
       const bytes = this.#blob(hash)
       return (bytes && exactJson(atPointer(parseExact(decodeText(bytes)), pointer))) ?? hash
     })

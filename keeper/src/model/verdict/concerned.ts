@@ -71,10 +71,8 @@ export class Concerned {
 
   labelsOf(path: string): Labels {
     const role = roleOf(path)
-    const placed = this.#placed.getOrInsertComputed(
-      role,
-      () => new Map(readPlaced(this.#store, role).map((one) => [one.path, one.labels])),
-    )
+    const placed = this.#placed.get(role) ?? new Map(readPlaced(this.#store, role).map((one) => [one.path, one.labels]))
+    this.#placed.set(role, placed)
     const known = readRecord(this.#store, DEFAULT_NAMESPACE, 'instance', path) ?? this.#finalOf(path)
     return { ...labelsOfPath(path), ...(known && labelsOf(known.record.identity)), ...placed.get(path) }
   }

@@ -77,23 +77,23 @@ export class Examination {
   /** Looks at these processes of a role, and returns what each says. */
   hear(scene: Scene, role: string, { terms, sightings, statuses, well }: RoleLook): Witness[] {
     const spec = scene.statuses.roleAt(role)
-    const baselines = this.#baselines.getOrInsertComputed(role, () => new Baselines())
+    const baselines = this.#baselines.get(role) ?? new Baselines()
+    this.#baselines.set(role, baselines)
     const waiting = sightings.filter(({ isReached }) => !isReached)
     const counted = waiting.length === 0 ? [...harmKinds, ...loadKinds] : harmKinds
     const excused = new Set(terms.excused)
     const witnesses = sightings.map((sighting): Witness => {
       const { path, delivery } = sighting
-      const memory = this.#memories.getOrInsertComputed(
-        path,
-        () =>
-          new Memory({
-            well,
-            wasSick: sighting.isReached && Object.hasOwn(terms.unhealthy ?? {}, instanceOf(path)),
-            isNewcomer:
-              this.#step !== undefined && (well ? !!delivery || isDeployed(path, spec) : !isDeployed(path, spec)),
-            faults: this.#old.kindsOf(path),
-          }),
-      )
+      const memory =
+        this.#memories.get(path) ??
+        new Memory({
+          well,
+          wasSick: sighting.isReached && Object.hasOwn(terms.unhealthy ?? {}, instanceOf(path)),
+          isNewcomer:
+            this.#step !== undefined && (well ? !!delivery || isDeployed(path, spec) : !isDeployed(path, spec)),
+          faults: this.#old.kindsOf(path),
+        })
+      this.#memories.set(path, memory)
       memory.isConcerned ||= sighting.isConcerned || (!!delivery && delivery.state !== 'old' && !delivery.isUnchanged)
       const seen = lookAt(scene, terms, { ...sighting, isConcerned: memory.isConcerned }, statuses.get(path))
       if (!hasChange(seen)) for (const { kind } of seen.harms) memory.oldFaults.add(kind)
@@ -103,10 +103,9 @@ export class Examination {
       return excused.has(witness.instance) && witness.says !== 'well' ? leftOut(witness) : witness
     })
     baselines.learn(witnesses)
-    const errors = this.#errors.getOrInsertComputed(
-      role,
-      () => new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs), this.#inherited[role]),
-    )
+    const errors =
+      this.#errors.get(role) ?? new RoleErrors(role, (wallMs) => this.#old.isOfTakenBack(wallMs), this.#inherited[role])
+    this.#errors.set(role, errors)
     errors.learn(witnesses, excused, scene.moment.nowMs)
     return witnesses.some(hasVanished) ? witnesses.map((one) => withHost(scene.store, one)) : witnesses
   }

@@ -84,7 +84,9 @@ export class Peers implements PeerReceiver {
         this.#parts.state.sendSnapshot(outgoing)
         continue
       }
-      batches.getOrInsertComputed(outgoing.to, () => []).push({ kind: 'raft', message: outgoing })
+      const batch = batches.get(outgoing.to)
+      if (batch) batch.push({ kind: 'raft', message: outgoing })
+      else batches.set(outgoing.to, [{ kind: 'raft', message: outgoing }])
     }
     for (const [to, batch] of batches) this.send(to, batch, true)
   }

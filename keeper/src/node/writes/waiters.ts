@@ -92,7 +92,9 @@ export class Waiters {
 
   #add(index: number, placed: Placed): void {
     this.#count += placed.waiter.count
-    this.#placed.getOrInsertComputed(index, () => []).push(placed)
+    const list = this.#placed.get(index)
+    if (list) list.push(placed)
+    else this.#placed.set(index, [placed])
   }
 
   #take(index: number): readonly Placed[] {

@@ -32,10 +32,8 @@ export class Windows {
   /** Counts data that was read from an admitted call. */
   received({ session }: ServerHttp2Stream, bytes: number): void {
     if (!session || this.#unprovenCalls.get(session)) return
-    const window = this.#windows.getOrInsertComputed(
-      session,
-      () => new ReceiveWindow(session, limits.receiveWindowBytesMax),
-    )
+    const window = this.#windows.get(session) ?? new ReceiveWindow(session, limits.receiveWindowBytesMax)
+    this.#windows.set(session, window)
     window.received(bytes, this.#clock.monotonic())
   }
 

@@ -70,7 +70,8 @@ export class SessionCalls {
 
   async #answer(session: Session, call: Call__Output): Promise<void> {
     const { id } = call
-    const open = this.#open.getOrInsertComputed(session, () => ({ calls: new Map(), events: new EventTarget() }))
+    const open = this.#open.get(session) ?? { calls: new Map(), events: new EventTarget() }
+    this.#open.set(session, open)
     const controller = new AbortController()
     const sendResult = (result: Result) => session.stream?.control({ results: { results: [{ id, ...result }] } })
     let stopPermissionChecks = (): void => {}

@@ -3,6 +3,7 @@
 import { type Reply, type Request__Output, type RequestBatch__Output, roughSize, serverFrame } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { statusOf } from '../wire/frames.js'
 import type { SessionLimits, SessionView } from '../wire/options.js'
 import type { OutboundStream } from './session.js'
@@ -147,7 +148,7 @@ export class Requests {
   }
 
   #pending(stream: OutboundStream): Pending {
-    return this.#allPending.getOrInsertComputed(stream, () => ({ inFlight: 0, replies: [], onSent: [] }))
+    return getOrInsert(this.#allPending, stream, () => ({ inFlight: 0, replies: [], onSent: [] }))
   }
 }
 

@@ -217,9 +217,13 @@ function slotOf(file: Uint8Array, slot: 0 | 1): Uint8Array | undefined {
 }
 
 async function writeSynced(path: string, bytes: Uint8Array): Promise<void> {
-  await using file = await open(path, 'w', 0o600)
-  await file.writeFile(bytes)
-  await syncFile(file)
+  const file = await open(path, 'w', 0o600)
+  try {
+    await file.writeFile(bytes)
+    await syncFile(file)
+  } finally {
+    await file.close()
+  }
 }
 
 const CHUNK_BYTES = 1024 * 1024

@@ -47,12 +47,16 @@ export class SegmentFiles implements RawLog {
 
   read(number: number, at: number, count: number): Promise<Uint8Array> {
     return guarded(`read ${this.#path(number)}`, async () => {
-      await using file = await open(this.#path(number), 'r')
-      const bytes = Buffer.allocUnsafe(count)
-      let read = 0
-      for (let more = 1; more > 0 && read < count; read += more)
-        more = (await file.read(bytes, read, count - read, at + read)).bytesRead
-      return bytes.subarray(0, read)
+      const file = await open(this.#path(number), 'r')
+      try {
+        const bytes = Buffer.allocUnsafe(count)
+        let read = 0
+        for (let more = 1; more > 0 && read < count; read += more)
+          more = (await file.read(bytes, read, count - read, at + read)).bytesRead
+        return bytes.subarray(0, read)
+      } finally {
+        await file.close()
+      }
     })
   }
 
@@ -130,7 +134,11 @@ export class SegmentFiles implements RawLog {
 
 async function fill(path: string, bytes: number): Promise<void> {
   const zeros = Buffer.alloc(Math.min(bytes, CHUNK_BYTES))
-  await using file = await open(path, 'w', 0o600)
-  for (let left = bytes; left > 0; left -= zeros.length) await file.writeFile(zeros.subarray(0, left))
-  await syncFile(file)
+  const file = await open(path, 'w', 0o600)
+  try {
+    for (let left = bytes; left > 0; left -= zeros.length) await file.writeFile(zeros.subarray(0, left))
+    await syncFile(file)
+  } finally {
+    await file.close()
+  }
 }

@@ -5,6 +5,7 @@ import { parseExact } from '@keeper/proto/wire'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { sha256 } from '../../../compiler/text/canonical.js'
 import { roleOf } from '../../../model/process.js'
 import { MemberCall } from '../../../runtime/member-call.js'
@@ -49,7 +50,7 @@ const keyList = (keys: readonly string[]): KeyList => ({
 /** Returns the cached entry, or makes it. A full cache starts anew. */
 function cached<Value>(cache: Map<string, Value>, key: string, make: () => Value): Value {
   if (cache.size >= limits.typesCachedMax) cache.clear()
-  return cache.getOrInsertComputed(key, make)
+  return getOrInsert(cache, key, make)
 }
 
 export class TakenKeys {

@@ -1,6 +1,7 @@
 /** A member's part of a wait. It answers when its pushes are through, and gives no row for a process that is done. */
 
 import { ChangeFlag } from '../../../base/change-flag.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, matches } from '../../../model/audience.js'
 import { roleOf } from '../../../model/process.js'
 import { readRecord } from '../../../model/read.js'
@@ -71,7 +72,7 @@ export function arrivalsOf(parts: Parts, query: WaitQuery, needed: Needed): (Led
   const areLive = new Map<SubscriberGroup<Subscription>, boolean>()
   // An older value may be current because its step has not come, or because the member cannot make the new one.
   const isLive = ({ group, interest, labels }: Subscription): boolean =>
-    areLive.getOrInsertComputed(group, () => {
+    getOrInsert(areLive, group, () => {
       if (group.target.kind !== 'value') return false
       if (group.target.revision >= Math.max(revision, interest.modRevision)) return true
       const newest = readRecord(store, namespace, 'config', interest.name)?.record
@@ -92,7 +93,7 @@ export function arrivalsOf(parts: Parts, query: WaitQuery, needed: Needed): (Led
     if (notDone.has(session)) continue
     const [role, { member }] = [roleOf(session.path), session]
     const make = (): Arrived => ({ member, connected: true, role, isChanged, instances: [], appliedMs: [] })
-    const some = arrived.getOrInsertComputed(isChanged ? role : `${role} unchanged`, make)
+    const some = getOrInsert(arrived, isChanged ? role : `${role} unchanged`, make)
     some.instances.push(session.identity.instance)
     some.appliedMs.push(appliedMs)
   }

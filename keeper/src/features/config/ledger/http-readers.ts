@@ -69,10 +69,9 @@ export class HttpReaders {
   opened(namespace: string, name: string): Pick<Interest<Subscriber>, 'groupFor' | 'secrets'> {
     const revision = this.#options.store.revision('system')
     if (revision !== this.#opened.revision) this.#opened = { revision, configs: new Map() }
-    return this.#opened.configs.getOrInsertComputed(
-      configKey(namespace, name),
-      () => new Interest(this.#options, namespace, name),
-    )
+    const values = this.#opened.configs.get(configKey(namespace, name)) ?? new Interest(this.#options, namespace, name)
+    this.#opened.configs.set(configKey(namespace, name), values)
+    return values
   }
 
   /**
@@ -186,7 +185,8 @@ export class HttpReaders {
   #set(reader: HttpReader, report: ReaderReport): void {
     const { clock, changed } = this.#options
     const key = configKey(reader.namespace, reader.name)
-    const rows = this.#rows.getOrInsertComputed(key, () => new Map<string, Row>())
+    const rows = this.#rows.get(key) ?? new Map<string, Row>()
+    this.#rows.set(key, rows)
     const process = processKey(reader.labels)
     const free = rows.get(process)?.free ?? this.#shares.add(reader.labels.cluster ?? '')
     const { labels, secrets } = reader

@@ -1,6 +1,7 @@
 /** Finds the held configs whose files have been corrected since their hold was set. */
 
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { KEEPER_AUTHOR } from '../../../model/records/config.js'
 import { isOpen } from '../../../model/verdict/stored.js'
 import { valuesOf } from '../records/digest.js'
@@ -23,7 +24,7 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   /** By the revision of a change set, because all its configs would ask. */
   const earlierCorrections = new Map<number, boolean>()
   const wasCorrectedAt = (revision: number): boolean =>
-    earlierCorrections.getOrInsertComputed(revision, () => hasReleasedCorrection(view, folder, revision))
+    getOrInsert(earlierCorrections, revision, () => hasReleasedCorrection(view, folder, revision))
   const judged = held.map((name) => {
     const past = sinceFiles(folder.pastOf(name))
     const { rollout, author, isTakeBack = false } = view.hold(name)?.record ?? {}

@@ -1,6 +1,7 @@
 import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { diffValues } from '../../../compiler/diff/diff.js'
 import { type TypeChange, typeChanges } from '../../../compiler/diff/type-changes.js'
 import type { Json } from '../../../compiler/text/json.js'
@@ -63,7 +64,7 @@ export interface ValueComparer {
 export function comparisonOf({ fresh, stored }: ValueSource): ValueComparer {
   const parsed = new Map<string, Json | undefined>()
   const read = (hash: string): Json | undefined =>
-    parsed.getOrInsertComputed(hash, () => {
+    getOrInsert(parsed, hash, () => {
       const bytes = fresh.get(hash) ?? stored.blob(hash)
       return bytes && (parseExact(decodeText(bytes)) as Json)
     })

@@ -1,6 +1,7 @@
 /** Compares a compiled folder with the earlier revisions of its configs, file by file. */
 
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { CompiledConfig, CompileOutput } from '../../../compiler/types.js'
 import {
   editOf,
@@ -131,7 +132,7 @@ export class Folder {
       hash === undefined ? undefined : (this.#blobs.get(hash) ?? this.#view.blob(hash))
     for (const hash of new Set(hashes)) if (!this.#pieces.has(hash)) this.#comparedBytes += bytesOf(hash)?.length ?? 0
     if (this.#comparedBytes > limits.comparedFileBytesMax) return (hash) => onePieceOf(bytesOf(hash))
-    return (hash) => this.#pieces.getOrInsertComputed(hash, () => piecesOf(bytesOf(hash)))
+    return (hash) => getOrInsert(this.#pieces, hash, () => piecesOf(bytesOf(hash)))
   }
 }
 

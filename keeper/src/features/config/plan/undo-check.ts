@@ -1,5 +1,6 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { everything, readRecords } from '../../../model/read.js'
 import { recordRange } from '../../../model/records.js'
 import { markOperating } from '../../../model/rollout/operating.js'
@@ -22,7 +23,7 @@ export function undoCheck(store: StoreReader): (namespace: string, revision: num
     const key = `${namespace} ${revision} ${newest?.modRevision}`
     // Callers ask about one change set for each problem, so that limit bounds the cache.
     if (answers.size >= limits.problemsMax) answers.clear()
-    return answers.getOrInsertComputed(key, () => undoStateOf(store, namespace, revision))
+    return getOrInsert(answers, key, () => undoStateOf(store, namespace, revision))
   }
 }
 

@@ -107,7 +107,8 @@ export class DeltaJobs {
 
   #finish(job: Job, made: PushTarget): true {
     this.#jobs = this.#jobs.filter((other) => other !== job)
-    this.#results.getOrInsertComputed(job.target, () => new Map()).set(job.baseHash, made)
+    const bases = this.#results.get(job.target) ?? new Map<string, PushTarget>()
+    this.#results.set(job.target, bases.set(job.baseHash, made))
     return true
   }
 

@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import type { Logger } from '../../../base/logger.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { inAudience, matches } from '../../../model/audience.js'
 import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
@@ -104,7 +105,7 @@ export class Interest<S extends Subscriber> {
     const waits = staged !== undefined && !staged.rollout.reaches(labels)
     const variant = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
     const key = writesFiles ? variant + FILES : variant
-    return this.groups.getOrInsertComputed(key, () => ({ key, target: this.#target(key), members: [] }))
+    return getOrInsert(this.groups, key, () => ({ key, target: this.#target(key), members: [] }))
   }
 
   add(subscriber: S, group: SubscriberGroup<S>): void {
@@ -224,7 +225,7 @@ export class Interest<S extends Subscriber> {
     }
     const id = `${next.source ? key : ''} ${next.kind} ${next.revision} ${next.hash} ${next.units?.hash}`
     const same = before && isSame(before, next)
-    return this.#targets.getOrInsertComputed(id, () => (same ? before : next))
+    return getOrInsert(this.#targets, id, () => (same ? before : next))
   }
 
   #withSecrets(bare: PushTarget, prefix: string): PushTarget {

@@ -2,6 +2,7 @@
 
 import { parseExact, startOnlyChanges } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PushTarget } from './target.js'
 
@@ -21,7 +22,7 @@ export function startOnlyFinder(
     return before && after ? startOnlyChanges(parseValue(before), parseValue(after), target.startOnly ?? []) : [WHOLE]
   }
   return (hash, target) => {
-    const byHash = known.getOrInsertComputed(target, () => new Map())
-    return byHash.getOrInsertComputed(hash, () => compare(hash, target))
+    const byHash = getOrInsert(known, target, () => new Map())
+    return getOrInsert(byHash, hash, () => compare(hash, target))
   }
 }

@@ -126,7 +126,9 @@ export class PushCache {
   }
 
   #briefFormOf(target: PushTarget, delta: Delta): PushTarget {
-    return this.#briefs.getOrInsertComputed(target, () => ({ ...target, delta: { ...delta, brief: true } }))
+    const known = this.#briefs.get(target) ?? { ...target, delta: { ...delta, brief: true } }
+    this.#briefs.set(target, known)
+    return known
   }
 
   trim(): void {

@@ -2,6 +2,7 @@
 
 import { asBuffer, decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, type Labels } from '../../../model/audience.js'
 import { everything, readPaths, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -89,7 +90,7 @@ export class SecretUses {
     const hash = hashFor(record, labels)
     if (hash === '') return []
     if (record.overlays.length === 0) return namesOf(record)
-    return named.getOrInsertComputed(hash, () => {
+    return getOrInsert(named, hash, () => {
       const json = decodeText(this.#store.blob(hash) ?? new Uint8Array())
       return namesOf(record).filter((one) => hasPlaceholderOf(json, one))
     })

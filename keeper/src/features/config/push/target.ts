@@ -4,6 +4,7 @@ import { hash } from 'node:crypto'
 import { ALL_KEYS } from '@keeper/proto/wire'
 import { encodeText } from '../../../base/codec.js'
 import type { KeeperError } from '../../../base/errors.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { parseJson } from '../../../compiler/formats/json.js'
 import { bareSyntaxOf, syntaxOf } from '../../../compiler/formats/syntax.js'
 import { filesOfVariant } from '../../../compiler/rewrite/spelling.js'
@@ -81,7 +82,7 @@ export const dueTarget = (target: PushTarget, revision: number): PushTarget =>
 /** Gives each target one twin with `fields`, so that the processes of a role share its encoded bytes. */
 function twinsWith(fields: Partial<PushTarget>): (target: PushTarget) => PushTarget {
   const twins = new WeakMap<PushTarget, PushTarget>()
-  return (target) => twins.getOrInsertComputed(target, () => ({ ...target, ...fields }))
+  return (target) => getOrInsert(twins, target, () => ({ ...target, ...fields }))
 }
 
 /** The target for a process that reads every key only at its start. */
@@ -107,8 +108,8 @@ const bySyntax = new WeakMap<PushTarget, Map<string, PushTarget>>()
 /** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
 export function withSyntax(target: PushTarget, syntax: string | undefined): PushTarget {
   if (syntax === undefined || syntax === target.syntax) return target
-  const twins = bySyntax.getOrInsertComputed(target, () => new Map())
-  return twins.getOrInsertComputed(syntax, () => ({ ...target, syntax }))
+  const twins = getOrInsert(bySyntax, target, () => new Map())
+  return getOrInsert(twins, syntax, () => ({ ...target, syntax }))
 }
 
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */

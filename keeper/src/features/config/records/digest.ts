@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { getOrInsert } from '../../../base/maps.js'
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 
@@ -14,7 +15,7 @@ const known = new WeakMap<Content, string>()
  * each object, because unchanged configs stay the same objects.
  */
 export function digestOf(config: Content): string {
-  return known.getOrInsertComputed(config, () => computeDigest(config))
+  return getOrInsert(known, config, () => computeDigest(config))
 }
 
 function computeDigest(config: Content): string {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/maps.js'
 import { readRecord } from '../../../model/read.js'
 import type { Member } from '../../../node/types.js'
 import { watchRecords } from '../../../runtime/record-watch.js'
@@ -19,7 +20,7 @@ export function liveDigests(
     ({ kind, path }) => void (kind === '' ? known.clear() : known.delete(path)),
   )
   return (name) => {
-    const digest = known.getOrInsertComputed(name, () =>
+    const digest = getOrInsert(known, name, () =>
       contentOf(readRecord(member.store, namespace, 'config', name)?.record),
     )
     // A plan may name any config, and no change would ever remove these.

@@ -1,5 +1,6 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { builtInSchema } from '../../../compiler/source/role-files.js'
 import { inAudience, type Labels, variantFor } from '../../../model/audience.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
@@ -85,7 +86,7 @@ function transitionsOf(
   const transitions = new Map<string, Transition>()
   const transition = (from: Value, to: Value, labels?: Labels): Transition => {
     const key = `${from.hash}>${to.hash} ${from.overlays.join()}>${to.overlays.join()}`
-    return transitions.getOrInsertComputed(key, () => ({ from, to, labels, processes: [] }))
+    return getOrInsert(transitions, key, () => ({ from, to, labels, processes: [] }))
   }
   transition(baseOf(live), baseOf(next))
   for (const process of concerned)

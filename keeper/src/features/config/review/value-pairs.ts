@@ -64,9 +64,10 @@ export class Repeats {
 
   /** True if the change `key` was seen for a subset of `overlays`. Otherwise it remembers the change. */
   isRepeat(key: string, overlays: readonly string[]): boolean {
-    const earlier = this.#seen.getOrInsertComputed(key, () => [])
+    const earlier = this.#seen.get(key) ?? []
     if (earlier.some((some) => some.every((overlay) => overlays.includes(overlay)))) return true
     earlier.push(overlays)
+    this.#seen.set(key, earlier)
     return false
   }
 }

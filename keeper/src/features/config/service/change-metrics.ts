@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/maps.js'
 import type { LabelledReading, ScrapedMetric } from '../../../http/metrics.js'
 import { readRecords } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -46,7 +47,7 @@ export function countRows(rows: readonly Row[]) {
   for (const { name: config, state, ...row } of rows) {
     const revision = `r${state === 'rejected' || state === 'failed' ? row.wantedRevision : row.revision}`
     const key = `${config} ${revision} ${state}`
-    counts.getOrInsertComputed(key, () => ({ labels: { config, revision, state }, value: 0 })).value++
+    getOrInsert(counts, key, () => ({ labels: { config, revision, state }, value: 0 })).value++
   }
   return counts.values()
 }

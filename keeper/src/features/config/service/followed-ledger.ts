@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../../base/maps.js'
 import { hashFor, inAudience, type Labels, matches, variantFor } from '../../../model/audience.js'
 import { pathOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
@@ -54,7 +55,8 @@ export async function readLedger(
   // A process that is changing members may be known at both. As with two rows, the connected one counts.
   for (const entry of entries) if (entry.connected) readers.delete(pathOf(entry))
   const open = entries.filter((entry) => !readers.has(pathOf(entry)))
-  const worst = new Map<string, LedgerStatus>(readers.keys().map((path) => [path, 'applied']))
+  const worst = new Map<string, LedgerStatus>()
+  for (const path of readers.keys()) worst.set(path, 'applied')
   const weakest = new Map<string, Taken>()
   /** By process: the worst of its rows that the change has touched. */
   const touched = new Map<string, Row>()
@@ -62,12 +64,12 @@ export async function readLedger(
   const refusedOutside: string[] = []
   for (const entry of open) {
     const key = pathOf(entry)
-    const own = labels.getOrInsertComputed(key, () => labelsAt(key))
+    const own = getOrInsert(labels, key, () => labelsAt(key))
     if (!matches(wanted.selector, own ?? ownLabels(entry))) {
       if (isRefusal(entry.state) && !entry.lacking && entry.wantedRevision >= revision) refusedOutside.push(key)
       continue
     }
-    const record = records.getOrInsertComputed(entry.name, () => awaitedRecord(context, wanted, entry.name))(
+    const record = getOrInsert(records, entry.name, () => awaitedRecord(context, wanted, entry.name))(
       own ?? ownLabels(entry),
     )
     // The member of the process may not know of the secret's change yet.

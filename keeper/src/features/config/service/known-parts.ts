@@ -3,6 +3,7 @@
 import { LRUCache } from 'lru-cache'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { hashOfPart } from '../../../compiler/source/tree-parts.js'
 import type { SourceFile } from '../../../compiler/types.js'
 
@@ -40,7 +41,7 @@ export class KnownParts {
     return {
       known: found.flatMap((part) => part ?? []),
       lacking,
-      add: (part, file) => void sent.getOrInsertComputed(part, () => []).push(file),
+      add: (part, file) => void getOrInsert(sent, part, () => []).push(file),
       end: () => {
         const isAnnounced = (at: number): boolean => keyOf(hashOfPart(sent.get(at) ?? [])) === keys[at]
         if (sent.size !== lacking.length || !lacking.every(isAnnounced))

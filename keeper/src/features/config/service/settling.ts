@@ -2,6 +2,7 @@
 
 import { limits } from '../../../base/limits.js'
 import { groupBy } from '../../../base/lists.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { matches } from '../../../model/audience.js'
 import { runsWantedProgram } from '../../../model/health.js'
 import { changeSetAt } from '../../../model/history.js'
@@ -168,9 +169,7 @@ export class SettlingProcesses {
       const note = (path: string): void => {
         const reader = readers.get(path)
         const isPlain = isPlainRole && reader?.delivery.state === 'has' && !notable.has(path) && !notes.has(path)
-        const one = isPlain
-          ? alike.getOrInsertComputed(reader.delivery, () => settle(path, reader))
-          : settle(path, reader)
+        const one = isPlain ? getOrInsert(alike, reader.delivery, () => settle(path, reader)) : settle(path, reader)
         if (one.sight.presence !== 'left') settled.set(path, one)
       }
       inOnePass(store, () => some.forEach(note))

@@ -1,6 +1,7 @@
 import type { CommandAck__Output } from '@keeper/proto'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { AnswerEntry, AnswerState } from '../../../model/records/control.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { LocalSessions, Session } from '../../../session/stream/session.js'
@@ -75,7 +76,7 @@ export class CommandDelivery implements Controller {
   async #begin(session: Session, delivery: DeliveredCommand): Promise<void> {
     const { path, life } = session
     const id = wireId(delivery)
-    const open = this.#open.getOrInsertComputed(session, () => new Map())
+    const open = getOrInsert(this.#open, session, () => new Map())
     if (!open.has(id) && !delivery.cancel) {
       const schema = life?.commands.find(({ name }) => name === delivery.name)?.schemaJson ?? ''
       const fault = await this.#options.check.faultOf(schema, delivery.args)

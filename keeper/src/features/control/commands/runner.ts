@@ -1,5 +1,6 @@
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { readSession } from '../../../model/process.js'
 import { readRecords, type Stored } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord, CommandTarget } from '../../../model/records/control.js'
@@ -153,7 +154,7 @@ export class CommandRunner implements Reconciler {
     for (const target of targets) {
       const session = this.#sessionOf(target)
       if (!session) continue
-      byMember.getOrInsertComputed(session.record.member, () => []).push(target)
+      getOrInsert(byMember, session.record.member, () => []).push(target)
       const until = run.asked.get(target.path)?.until ?? this.#deadline(run)
       run.asked.set(target.path, { stream: session.modRevision, until })
     }

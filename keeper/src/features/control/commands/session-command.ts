@@ -57,9 +57,10 @@ const answerOf = ({ path, state, reason, result = '' }: AnswerEntry): Plain.Inst
 
 function spend(session: Session, now: number): void {
   const perSecond = limits.commandsPerSecond
-  const budget = budgets.getOrInsertComputed(session, () => ({ tokens: 2 * perSecond, at: now }))
+  const budget = budgets.get(session) ?? { tokens: 2 * perSecond, at: now }
   budget.tokens = Math.min(2 * perSecond, budget.tokens + ((now - budget.at) * perSecond) / 1_000)
   budget.at = now
+  budgets.set(session, budget)
   if (budget.tokens < 1)
     throw new KeeperError(
       'E_TOO_MANY',
