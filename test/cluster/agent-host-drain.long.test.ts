@@ -50,7 +50,7 @@ describe.concurrent('a drain', () => {
   test('ends when its host is resumed', async ({ expect }) => {
     const { site, eventually } = await serving(expect, { deploy: { command, place: { hosts: { host: 'h1' } } } })
     const drain = site.keeper('host', 'drain', 'h1')
-    await eventually(async () => (await site.keeper('host', 'list')).stdout).toContain('drained')
+    await eventually(async () => (await site.keeper('host', 'list')).stdout).toContain('draining')
     await site.keeper('host', 'resume', 'h1')
     expect(await drain).toMatchObject({ code: 4, stderr: expect.stringContaining('h1 was resumed') })
   })
