@@ -32,7 +32,7 @@ export function accessWarningsOf(lines: readonly unknown[]): AccessWarning[] {
     const found = (givesMore: boolean, ...all: LineWarning[][]): AccessWarning[] =>
       all.flat().map(([at, message]) => ({ line, at, message, givesMore }))
     return [
-      // A ban that matches nobody leaves its principal in.
+      // A ban whose `who` matches nobody does not shut its principal out.
       ...found(one.may.length === 0, checkInvisible(one), checkWho(one)),
       ...found(true, checkUnlimited(one), checkHostScope(one, wide)),
       ...found(false, checkAs(one), checkOn(one)),
@@ -53,24 +53,17 @@ function checkInvisible({ who, as = '', on = [] }: AccessLine): LineWarning[] {
     const code = invisibleChar.exec(text)?.[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')
     if (code === undefined) return []
     const shown = text.replace(new RegExp(invisibleChar, 'gu'), '·')
-    return [
-      [
-        at,
-        `"${shown}" has the invisible character U+${code}, so it does not match the name that it looks like: remove it`,
-      ],
-    ]
+    const fault = `has the invisible character U+${code}, so it does not match the name that it looks like`
+    return [[at, `"${shown}" ${fault}: remove it`]]
   })
 }
 
 function checkWho({ who }: AccessLine): LineWarning[] {
   if (invisibleChar.test(who)) return []
-  if (who.startsWith('token:') && !/^token:[\p{L}\p{N}_.@*-]+$/u.test(who))
-    return [
-      [
-        '/who',
-        `no token can be ${who}: a name has letters, digits, "_", ".", "@" and "-", and each needs its own line`,
-      ],
-    ]
+  if (who.startsWith('token:') && !/^token:[\p{L}\p{N}_.@*-]+$/u.test(who)) {
+    const rule = 'a name has letters, digits, "_", ".", "@" and "-", and each needs its own line'
+    return [['/who', `no token can be ${who}: ${rule}`]]
+  }
   if (who.startsWith('role:') && !who.includes('*') && !/^role:[^/]+\/[^/]+$/.test(who))
     return [['/who', `no process is ${who}: write role:CLUSTER/ROLE or role:CLUSTER/*`]]
   return []
@@ -104,30 +97,21 @@ function checkOn({ may, on }: AccessLine): LineWarning[] {
     return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
   })
   // Find the permissions that apply to none of the names. `all` and `join` are exempt, and so are unknown ones.
-  const unused = may.flatMap((one, at): LineWarning[] =>
-    one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => applicable(name).includes(one))
-      ? []
-      : [
-          [
-            `/may/${at}`,
-            `\`${one}\` has no effect on these names: it is for ${one === 'write' ? 'kv:, zk: and secret:' : 'configs and roles'}`,
-          ],
-        ],
-  )
+  const unused = may.flatMap((one, at): LineWarning[] => {
+    const isExempt = one === 'all' || one === 'join' || !permissions.includes(one)
+    if (isExempt || on.some((name) => applicable(name).includes(one))) return []
+    const purpose = one === 'write' ? 'kv:, zk: and secret:' : 'configs and roles'
+    return [[`/may/${at}`, `\`${one}\` has no effect on these names: it is for ${purpose}`]]
+  })
   return names.length > 0 ? names : unused
 }
 
 /** Warns if a host's `on` has no effect. `wide` are the lines that grant `agent` without `on`, so for every role. */
 function checkHostScope({ who, may, on }: AccessLine, wide: readonly AccessLine[]): LineWarning[] {
   const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
-  return wider
-    ? [
-        [
-          '/on',
-          `\`on\` does not limit this host: the line of ${wider.who} lets it run every role. Give that line \`on\` too`,
-        ],
-      ]
-    : []
+  if (!wider) return []
+  const reason = `the line of ${wider.who} lets it run every role`
+  return [['/on', `\`on\` does not limit this host: ${reason}. Give that line \`on\` too`]]
 }
 
 /** Why this name can never match anything; undefined if it can. */

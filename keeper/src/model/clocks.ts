@@ -29,6 +29,6 @@ export const measure = (theirsMs: number, nowMs: number, roundTripMs: number): M
   errorMs: roundTripMs / 2 + limits.clockRoundingMs,
 })
 
-/** The value nearest to `expectedMs` that the measurement allows. A slow answer thus moves no clock. */
+/** The value nearest to `expectedMs` that the measurement allows. So a slow answer does not shift the estimate. */
 export const nearest = ({ aheadMs, errorMs }: Measurement, expectedMs: number): number =>
   Math.min(aheadMs + errorMs, Math.max(aheadMs - errorMs, expectedMs))

@@ -5,7 +5,7 @@ import type { Operation, StoreReader } from '../store/types.js'
 import type { ClientRequest } from './records/request.js'
 import { type RecordKind, recordPath } from './records.js'
 
-/** The records that hold a person's decision, and the words for them. */
+/** The kinds of records that hold a person's decision, each with its name in messages. */
 const decisions: Readonly<Record<string, (path: string) => string>> = {
   config: (name) => name,
   hold: (name) => `the hold on ${name}`,

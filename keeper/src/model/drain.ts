@@ -1,8 +1,3 @@
 /** A drained host is `draining` until it runs nothing. The browser imports this file. */
-export const drainState = ({
-  processes,
-  stopped = 0,
-}: {
-  processes: number
-  stopped?: number
-}): 'draining' | 'drained' => (processes > stopped ? 'draining' : 'drained')
+export const drainState = (host: { processes: number; stopped?: number }): 'draining' | 'drained' =>
+  host.processes > (host.stopped ?? 0) ? 'draining' : 'drained'

@@ -1,6 +1,6 @@
 /**
  * Says which value of a secret in `deploy.env` an instance should run with. Its agent reports the version that it has
- * started the process with. So the store alone tells of a due restart, from the commit of a rotation on.
+ * started the process with. So the store alone shows that a restart is due, as soon as a rotation commits.
  */
 
 import { hash } from 'node:crypto'
@@ -13,7 +13,7 @@ import { envPlaceholdersOf, envPointersOf } from './role.js'
 import { readRollout } from './rollout/record.js'
 
 export interface EnvSecrets {
-  /** An undo brings the version back with the values, and a new sealing key leaves it. */
+  /** An undo restores the version together with the values. A new sealing key does not change it. */
   readonly version: string
   /** `awaited` is the rollout of a newer value, if that has not reached the instance. */
   readonly placeholders: readonly { readonly text: string; readonly awaited?: string }[]

@@ -18,7 +18,7 @@ export interface ErrorReport {
   readonly kind: 'counts' | 'shares'
   /** As `keyOfSelectors`. Counts of different selectors are never compared. */
   readonly selectors?: string
-  /** The oldest first, and short because rows are many. The times are ages. */
+  /** The oldest first. Tuples keep the many rows small. The times are ages. */
   readonly periods: readonly (readonly [fromAgoMs: number, toAgoMs: number, failed: number, all: number])[]
   /** Why the newest report had no counts. */
   readonly fault?: string | undefined
@@ -69,7 +69,7 @@ export const rateOf = ({ failed, all }: RequestCounts): number => (all > 0 ? fai
 export const latestOf = (periods: readonly ErrorPeriod[], untilMs: number): RequestCounts =>
   sumOf(periods.filter(({ toMs }) => toMs > untilMs - limits.errorLatestMs))
 
-/** True for requests whose failures are no problem. */
+/** True if the error rate is too low to open a problem. */
 export const isCalm = (counts: RequestCounts): boolean =>
   counts.all > 0 && rateOf(counts) <= limits.problemErrorsPercent / 100
 

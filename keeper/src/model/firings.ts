@@ -1,11 +1,11 @@
-/** Remembers which firings of a job or a schedule have come, so that none comes twice after the time stepped back. */
+/** Remembers which firings of a job or a schedule have happened, so that none repeats after the clock steps back. */
 
 import { limits } from '../base/limits.js'
 
 /** The first and the last of consecutive firings that have come, in Unix milliseconds. */
 export type FiredSpan = readonly [firstMs: number, lastMs: number]
 
-/** Adds a firing. It extends the newest span, which comes last, if it directly follows `previousMs` and that ends it. */
+/** Adds a firing. If the newest span, which comes last, ends at the previous firing `previousMs`, it is extended. */
 export function withFired(
   spans: readonly FiredSpan[] | undefined,
   previousMs: number | undefined,
@@ -20,7 +20,7 @@ export function withFired(
 export const spanWith = (spans: readonly FiredSpan[] | undefined, firingMs: number): FiredSpan | undefined =>
   spans?.find(([firstMs, lastMs]) => firstMs <= firingMs && firingMs <= lastMs)
 
-/** The first firing after `afterMs` that has not come yet. Whatever else than a time `next` returns is passed on. */
+/** The first firing after `afterMs` that has not happened yet. A result of `next` that is not a time is passed on. */
 export function nextUnfired<None>(
   spans: readonly FiredSpan[] | undefined,
   afterMs: number,

@@ -1,8 +1,8 @@
 /** Computes the permissions that the lines of an access file grant. It does no I/O. */
 
-import { needed } from './needed-permission.js'
 import { AT_PORT, networkBits } from './port-principals.js'
 import { type AccessLine, fits, kindOf, type Permission, permissions } from './records/access.js'
+import { isOwnFile } from './sources.js'
 
 /** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */
 export class Grants {
@@ -121,4 +121,20 @@ export const hostOf = (principal: string): string =>
 export function linesOf(bytes: Uint8Array | undefined): readonly AccessLine[] {
   const value: unknown = bytes && JSON.parse(Buffer.from(bytes).toString())
   return Array.isArray(value) ? value.filter((line) => typeof line?.who === 'string' && Array.isArray(line.may)) : []
+}
+
+const ROLES = '_keeper/roles/'
+/** Names below `_keeper/` that stand for processes. All others are the keeper cluster's own files. */
+const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
+
+/**
+ * Maps a request to the permission and name that an access line must grant. A role file counts as its role, and the
+ * keeper cluster's own files need `all`.
+ */
+export function needed(permission: Permission, name: string): readonly [Permission, string] {
+  // `isOwnFile` means a source's settings or `_shared/` configs, which are checked like any config.
+  if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]
+  if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]
+  // The name '' means all names, so this needs an administrator.
+  return ['all', '']
 }

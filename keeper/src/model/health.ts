@@ -201,7 +201,7 @@ function runningHealth(
   const unchecked = uncheckedHealth(run.sinceWallMs)
   if (live) {
     const own = sessionHealth(process, live, context)
-    // A holder that gives its slot back is not stopped, but about to start again.
+    // A holder that releases its slot is about to start again, so it does not count as stopped.
     if (own.state === 'stopped') return { ...own, state: 'starting' }
     if (own.state !== 'healthy') return own
     // A program that has joined by itself is checked by its own heartbeats.

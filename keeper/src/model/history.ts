@@ -29,8 +29,7 @@ export function historyAt(
   name: string,
   revision: number,
 ): HistoryRecord | undefined {
-  const kv = store.get('system', historyKey(namespace, name, revision))
-  return kv && decodeRecord('history', kv.value)
+  return readRecord(store, namespace, 'history', name, revisionSuffix(revision))?.record
 }
 
 /** The newest change sets with their revisions, newest first. */

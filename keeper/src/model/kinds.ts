@@ -134,7 +134,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       { unused: finalStates(() => false), keptMax: limits.finalStatesMax },
     ],
   },
-  // It is written with the expiry of a session. Most go much sooner, by `features/control/silent-reaper.ts`.
+  // It is written when a session expires. `features/control/silent-reaper.ts` deletes most of them much sooner.
   silent: { whenFull: 'allow', retention: [{ keptMax: limits.unknownMax, keptMs: limits.unknownKeptMs }] },
   restored: { whenFull: 'allow', retention: LEASE },
   token: {
@@ -199,14 +199,8 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   lock: {
     whenFull: 'allow',
-    retention: [
-      {
-        // Unused: nobody holds the lock. The epoch floor preserves its epoch.
-        unused: () => (lock) => lock.session === '',
-        keptMax: 0,
-        also: raiseFloor,
-      },
-    ],
+    // Unused: nobody holds the lock. The epoch floor preserves its epoch.
+    retention: [{ unused: () => (lock) => lock.session === '', keptMax: 0, also: raiseFloor }],
   },
   stopped: {
     whenFull: 'allow',

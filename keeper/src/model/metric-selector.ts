@@ -28,7 +28,7 @@ export function parseMetricSelector(text: string): MetricSelector {
     const value = unquoted(textOf(node.getChild('StringLiteral')))
     const isRegex = operator.endsWith('~')
     if (isRegex) checkRegex(value)
-    // It would match nothing, so no failure would ever count.
+    // As a plain value it would match nothing, so no failure would ever count.
     else if (LIKE_REGEX.test(value))
       throw new Error(`${value} looks like a regular expression: write ${operator[0]}~ for ${operator}`)
     return { label: textOf(node.getChild('LabelName')), value, isRegex, isNegated: operator.startsWith('!') }
@@ -53,7 +53,7 @@ function unquoted(literal: string): string {
   })
 }
 
-/** Both SDKs must be able to run it. */
+/** Throws unless both SDKs can run the regular expression. */
 function checkRegex(source: string): void {
   if (NOT_IN_RE2.test(source)) throw new Error(`${source}: a label matcher has no look-arounds or back references`)
   RegExp(source, 'su')

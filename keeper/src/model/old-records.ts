@@ -46,7 +46,7 @@ function withEnding(line: Line): Line {
   return ending ? withCause({ ...line, ending }) : line
 }
 
-/** 0.14.0 has these two marks. Each next placement is a copy, and would carry them on. */
+/** 0.14.0 wrote these two fields. They are dropped, because each new placement copies the previous one. */
 type OldPlacement = PlacementRecord & { readonly isTestStart?: true; readonly isAdopted?: true }
 
 /** By kind of record. Each function returns a record of today unchanged. */

@@ -104,7 +104,7 @@ export function listsUnknown(candidates: readonly Presence[]): boolean {
   return active.filter(({ away }) => !away).length * 2 < active.length
 }
 
-/** The list that callers get, of all that a role has. */
+/** The candidates that callers get. */
 export const listedOf = (candidates: Presence[]): Presence[] =>
   listsUnknown(candidates) ? candidates : candidates.filter(({ unknown }) => !unknown)
 

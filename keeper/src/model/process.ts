@@ -59,7 +59,7 @@ export function readProcess(store: StoreReader, path: string): Process {
   const [live, life, placement] = [read('instance'), read('life'), read('placement')]
   const restart = live && placement && read('restart')
   const run = read('run')
-  // A program that a restore has found keeps its secrets, as it does its configs.
+  // A program that was running at a restore keeps its secrets and its configs.
   const version = placement && !isKept(placement) ? run?.secretsVersion : undefined
   const hasOldSecrets = placement && version && version !== readEnvSecrets(store, path, placement.program).version
   return {

@@ -8,7 +8,6 @@ import type { ProcessCause } from '@keeper/agent'
 import { decodeText, encodeText } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { StoreReader } from '../store/types.js'
-import type { MemberSettings } from './member-settings.js'
 import { upgraded } from './old-records.js'
 import type { CredentialRecord, TokenRecord } from './records/access.js'
 import type { BackupRecord } from './records/backup.js'
@@ -225,4 +224,16 @@ export function decodeRecord<K extends RecordKind>(kind: K, bytes: Uint8Array): 
 export function wasRemoved(store: Pick<StoreReader, 'get'>, id: number): boolean {
   const kv = store.get('system', recordKey(DEFAULT_NAMESPACE, 'member', String(id)))
   return kv !== undefined && decodeRecord('member', kv.value).wanted === 'removed'
+}
+
+/** The startup settings that must be equal on all members. */
+export interface MemberSettings {
+  /** The ids of the member's encryption keys for secrets. The ids reveal no key material. The first key encrypts. */
+  readonly sealingKeys: readonly string[]
+  readonly labels: Readonly<Record<string, string>>
+  readonly heartbeatIntervalMs: number
+  readonly electionTimeoutMs: number
+  readonly clientTls: 'off' | 'on' | 'mutual'
+  /** 0 if no backup is too old. A keeper of 0.12.0 or older lacks it. */
+  readonly backupMaxAgeMs?: number
 }

@@ -1,6 +1,6 @@
 /**
- * The first seconds after a restore. The sessions in the store are then those of the snapshot, and the processes that
- * serve return one by one. A caller's own list is newer than the keepers' meanwhile, so the keepers withhold theirs.
+ * The first seconds after a restore. The store then has the sessions of the snapshot, and the running processes
+ * reconnect one by one. Until then a caller's own list of instances is newer, so the keepers withhold theirs.
  */
 
 import { sinceVersion } from '../base/cluster-versions.js'

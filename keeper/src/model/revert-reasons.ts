@@ -1,6 +1,6 @@
 /**
  * Decides who may see why a change went back. The reason quotes a process, and holds, histories, rollouts, events and
- * problems have copies of it. Each copy is traced to its change set by its text, so those of releases are covered too.
+ * problems have copies of it. Each copy is traced to its change set by its text, which also works for old records.
  */
 
 import { limits } from '../base/limits.js'
@@ -44,7 +44,7 @@ export function reasonFor(reader: ReadRights, store: StoreReader, by: Reasoned):
 }
 
 interface Revert extends Stored<ChangeSetRecord> {
-  /** The names that a client must be allowed to read. They are found at the first question. */
+  /** The names that a client must be allowed to read. They are computed on first use. */
   owners?: readonly string[]
 }
 

@@ -31,8 +31,8 @@ export interface SealedValue extends Pick<SecretRecord, 'origin' | 'valueId'> {
 }
 
 /**
- * Gives a secret a value, or removes it if `value` is undefined. The value before joins the former values. Returns what
- * the record of the change set says of it.
+ * Gives a secret a value, or removes it if `value` is undefined. The previous value is kept in the `retired` record.
+ * Returns the field `secret` for the record of the change set.
  */
 export function writeSecret(
   writes: Writes,

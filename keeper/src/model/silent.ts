@@ -4,11 +4,13 @@
  */
 
 import type { Operation, StoreReader } from '../store/types.js'
-import { throughAgentRestart } from './agent-restart.js'
-import { heldSlotOf, type LiveProcess, pathOf, readProcess } from './process.js'
+import { currentRun, heldSlotOf, isAgentsSession, type LiveProcess, pathOf, readProcess, roleOf } from './process.js'
 import { readPaths, readRecord, readRecords } from './read.js'
+import type { LifeRecord, LifeStateName } from './records/control.js'
+import type { RunRecord } from './records/deploy.js'
 import { labelsOf } from './records/process.js'
 import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from './records.js'
+import { readRole } from './role.js'
 import { parseSelector, selects } from './selector.js'
 import { putOf } from './writes.js'
 
@@ -16,8 +18,8 @@ import { putOf } from './writes.js'
 export type ListedProcess = LiveProcess & { readonly unknown?: true }
 
 /**
- * What must be written with the expiry of a lease of the system keyspace. One entry has both, so that no list lacks the
- * process for a moment. A slot's holder is not kept, because its time is over.
+ * The writes for the expiry of a lease in the system keyspace. They share the log entry of the expiry, so that no list
+ * lacks the process for a moment. A slot's holder is not kept, because its slot has expired too.
  */
 export function writesAtExpiry(store: StoreReader, lease: bigint): Operation[] {
   const session = readRecord(store, DEFAULT_NAMESPACE, 'session', String(lease))?.record
@@ -31,7 +33,7 @@ export function writesAtExpiry(store: StoreReader, lease: bigint): Operation[] {
 /** The kinds of records that `readListed` reads. Their paths are those of instances, or of a role for `stopped`. */
 export const listKinds = ['instance', 'life', 'silent', 'run', 'placement', 'stopped'] as const
 
-/** The process of an instance, with a session or silent. One that is back stays unknown until it reports its state. */
+/** The process of an instance, with a session or silent. After a reconnect it is unknown until it reports its state. */
 export function readListed(store: StoreReader, path: string): ListedProcess | undefined {
   const { live, ...process } = readProcess(store, path)
   const silent = process.life ? undefined : readRecord(store, DEFAULT_NAMESPACE, 'silent', path)?.record
@@ -51,4 +53,29 @@ export function selectSilent(store: StoreReader, target: string): string[] {
   return readRecords(store, DEFAULT_NAMESPACE, 'silent').flatMap(({ path, record }) =>
     selects(selector, labelsOf(record.instance.identity)) ? path : [],
   )
+}
+
+const statesOfJoin: ReadonlySet<LifeStateName> = new Set(['joined', 'standby', 'starting'])
+
+/**
+ * The process as discovery sees it. An agent keeps the session of a program without the SDK. When the agent restarts,
+ * that session breaks while the program keeps serving. Discovery then follows the agent's last report of the program.
+ */
+function throughAgentRestart(store: StoreReader, process: LiveProcess): LiveProcess {
+  const { path, live, life } = process
+  const run = isAgentsSession(live.identity) ? servingRunOf(process) : undefined
+  if (!run) return process
+  const { away: _, ...connected }: LifeRecord = life ?? { v: 1, session: live.session, state: 'joined' }
+  if (connected.state === 'active') return { ...process, life: connected }
+  // A new session has not probed the program yet, so only the report knows its fault. Refused settings are no fault.
+  const isHealthy = run.reason === '' || run.reason === run.keysFault
+  // A slot's holder resumes its session, so a new session has no slot.
+  const isRejoining = statesOfJoin.has(connected.state) && readRole(store, roleOf(path)).slots === undefined
+  return isRejoining && isHealthy ? { ...process, life: { ...connected, state: 'active' } } : process
+}
+
+/** The agent's report, if the program is up and has no order to stop. */
+function servingRunOf(process: LiveProcess): RunRecord | undefined {
+  const run = currentRun(process)
+  return run?.state === 'running' && run.pid > 0 && !process.stopped && !process.placement?.leaving ? run : undefined
 }

@@ -90,7 +90,7 @@ export function sourceOf(view: SourcesView, name: string): string | undefined {
   return lastPublisherOf(view, name) ?? owner
 }
 
-/** The rule of the note that says that files take back a change on its way. */
+/** The rule of the diagnostic that says that the files revert a change which is not proven yet. */
 export const WAY_BACK_RULE = 'source/way-back'
 
 /** The rule of a diagnostic whose further lines are those of a diff. */

@@ -53,7 +53,7 @@ export const waveField = (wire: Wave__Output | null | undefined, isDryRun = fals
       }
     : {}
 
-/** Throws E_MOVED if a change set has the id. One that `source` has parked does not count, because it gives way. */
+/** Throws E_MOVED if a change set has the id. One that `source` has parked does not count, because it is replaced. */
 export function requireUnusedId(store: StoreReader, namespace: string, id: string, source: string): void {
   const isUsed =
     (readRecord(store, namespace, 'pending', id)?.record.source ?? source) !== source ||

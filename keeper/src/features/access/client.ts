@@ -1,6 +1,5 @@
 import { KeeperError } from '../../base/errors.js'
-import type { Grants } from '../../model/grants.js'
-import { needed } from '../../model/needed-permission.js'
+import { type Grants, needed } from '../../model/grants.js'
 import { type Permission, principalOf } from '../../model/records/access.js'
 import { ANONYMOUS, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'

@@ -1,6 +1,6 @@
 import type { TreeCompiler } from '../../compiler/types.js'
 import type { Unbridged } from '../../model/bridge.js'
-import type { LeaderProgress } from '../../model/verdict/told.js'
+import type { LeaderProgress } from '../../model/verdict/read.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange, CollectChangeWarnings } from '../access/types.js'
 import type { Platform } from '../feature.js'

@@ -25,7 +25,7 @@ export interface SiteEdit {
   readonly shown: SourceFile
   /** True if that text differs from the base. */
   readonly hasOwnValues?: boolean
-  /** The overlay after the edit. Undefined if the text has an error, or no overlay can say what has changed. */
+  /** The overlay after the edit. Undefined if the text has an error, or no overlay can express the change. */
   overlayOf(edited: string): string | undefined
 }
 
@@ -36,7 +36,7 @@ const formatIn = ({ path, format }: LiveSource): Format => (format as Format | u
 export const parsed = (file: LiveSource, kind: FileKind, bytes = file.bytes): ReturnType<typeof readFile> =>
   readFile({ file: { path: file.path, bytes }, format: formatIn(file) }, kind)
 
-/** Undefined if a list of overlays has this site, because no file may have the same label beside it. */
+/** Undefined if a list of overlays has this site, because a separate file for the same label is not allowed. */
 export function siteEditOf(base: LiveSource, files: readonly LiveSource[], site: string): SiteEdit | undefined {
   const lists = files.filter(({ path }) => /\.overlays\.\w+$/i.test(path))
   const listed = lists.flatMap((list) => listedOverlays(parsed(list, 'overlays').value ?? []))

@@ -130,7 +130,7 @@ export interface PublishOptions {
   readonly mayRead?: (name: string) => boolean
   /** What the git history of the folder contains; absent without git. */
   readonly checkout?: Checkout
-  /** Whether the client may publish a config. The plan ends no hold of another, and does not restore it. */
+  /** Whether the client may publish a config. For any other config, the plan ends no hold and restores nothing. */
   readonly mayPublish?: (name: string) => boolean
   /** The only configs that the plan may restore: publish again although their files are unchanged. Default: all. */
   readonly restorable?: readonly string[]
@@ -173,9 +173,9 @@ export interface PublishOptions {
   readonly wasParked?: true
 }
 
-/** Publishes only what ends one change that is on its way. See `plan/way-back.ts`. */
+/** Publishes only what ends one unfinished change. See `plan/way-back.ts`. */
 export interface OnlyBack {
-  /** The id of a change in waves that is still on its way. Only a client that sees all sites knows that. */
+  /** The id of a change in waves that is still in progress. Only a client that sees all sites knows that. */
   readonly wave?: string
   readonly alsoRestored?: boolean
 }
@@ -231,7 +231,7 @@ export interface ChangeSetPlan {
   readonly heldDrafts?: readonly ConfigDraft[]
   /** The guards that park the change set. If there are none, it may be proposed. */
   readonly guards: readonly Guard[]
-  /** Set if other changes give way to this one. If it is not `isAll` that the plan does, the plan is only a preview. */
+  /** Set if this change ends unfinished ones. `isAll` is false if the plan does more, and it is then only a preview. */
   readonly wayBack?: { readonly texts: readonly string[]; readonly isAll: boolean }
   /** Set for a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
@@ -281,7 +281,7 @@ export interface SecretRolloutRequest extends ChangeRequest {
 /** Publishes such a value. Rejects with E_SECRET_UNKNOWN or E_ROLLING_OUT. */
 export type RollOutSecret = (request: SecretRolloutRequest) => Promise<WirePublishResult>
 
-/** Gives a check that throws E_INVALID_ARGUMENT if a new value would spoil a URL, or skip a role's steps unasked. */
+/** Gives a check that throws E_INVALID_ARGUMENT if a new value would break a URL, or skip steps without `--now`. */
 export type SecretCheck = (
   namespace: string,
   request: { readonly name: string; readonly value: Uint8Array; readonly now?: boolean; readonly rollout?: boolean },

@@ -4,7 +4,7 @@ import type { ProfileResponse__Output, PublishResult__Output } from '@keeper/pro
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { invalid } from '../../http/query.js'
-import { needed } from '../../model/needed-permission.js'
+import { needed } from '../../model/grants.js'
 import type { Permission } from '../../model/records/access.js'
 import { roleFileName } from '../../model/role.js'
 import { ALL_NAMES } from '../../session/rights.js'

@@ -85,9 +85,14 @@ export class RoleDraft {
   /** Turns each proposed restart and move into a step or a wait. Call it last. */
   finish(): void {
     for (const [{ instance, next, wentBackMs }, wait] of spendBudget(this.role, this.healths, this.#disruptions)) {
-      const isWayBack = wentBackMs !== undefined && { isWayBack: true }
+      const runsRevertedChange = wentBackMs !== undefined && { runsRevertedChange: true }
       if (wait)
-        this.#plan.waits.set(instance.path, { ...wait, ...isWayBack, cause: wait.why, why: `${next.why}: ${wait.why}` })
+        this.#plan.waits.set(instance.path, {
+          ...wait,
+          ...runsRevertedChange,
+          cause: wait.why,
+          why: `${next.why}: ${wait.why}`,
+        })
       else this.step(instance, next)
     }
   }

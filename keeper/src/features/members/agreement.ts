@@ -1,7 +1,7 @@
 import { KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
-import type { MemberSettings } from '../../model/member-settings.js'
 import { readNamespaces, readRecords } from '../../model/read.js'
+import type { MemberSettings } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
 import {
   type Announced,

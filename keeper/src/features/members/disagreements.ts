@@ -2,8 +2,7 @@
 
 import { spokenDuration } from '../../base/duration-text.js'
 import type { ErrorCode } from '../../base/errors.js'
-import type { MemberSettings } from '../../model/member-settings.js'
-import type { MemberRecord } from '../../model/records.js'
+import type { MemberRecord, MemberSettings } from '../../model/records.js'
 
 export interface Announced {
   readonly name: string

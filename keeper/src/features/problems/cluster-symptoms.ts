@@ -201,8 +201,8 @@ export class ClusterSymptoms {
   #ofWaysBack(): Symptom[] {
     const { member, clock } = this.#actor
     const blocked = new Map(
-      [...this.#sources.waits()].flatMap(([path, { isWayBack, isBlocked, why, cause = why }]) =>
-        isWayBack && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
+      [...this.#sources.waits()].flatMap(([path, { runsRevertedChange, isBlocked, why, cause = why }]) =>
+        runsRevertedChange && isBlocked ? [[roleOf(path), `${instanceOf(path)} ${cause}`]] : [],
       ),
     )
     const now = clock.monotonic()

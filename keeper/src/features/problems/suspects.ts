@@ -123,11 +123,11 @@ export class Suspects {
   }
 
   #setsBefore(sinceMs: number): StoredChangeSet[] {
-    return this.#newestSets().filter(({ record }) => record.wallMs <= sinceMs && !this.#isWayBack(record))
+    return this.#newestSets().filter(({ record }) => record.wallMs <= sinceMs && !this.#runsRevertedChange(record))
   }
 
   /** The undo of a change that was never proven is no suspect, because it restores the values that worked. */
-  #isWayBack({ undoes, author }: ChangeSetRecord): boolean {
+  #runsRevertedChange({ undoes, author }: ChangeSetRecord): boolean {
     if (undoes === undefined) return false
     const undone = this.#newestSets().find(({ record }) => record.id === undoes)
     const isUnproven = undone && readWatched(this.#store, undone.revision)?.record.end?.as === 'went-back'
@@ -140,7 +140,7 @@ export class Suspects {
     if (revision === undefined) return undefined
     // The revision that a process refuses may also be that of a step of a rollout.
     const record = readRecord(this.#store, this.#namespace, 'changeset', revisionSuffix(revision))?.record
-    if (!record || this.#isWayBack(record)) return undefined
+    if (!record || this.#runsRevertedChange(record)) return undefined
     const name = config ? subject : readRollout(this.#store, this.#namespace, record.id)?.part(role)?.names[0]
     return suspectOf({ revision, record }, name ?? record.names[0] ?? '', record.wallMs)
   }

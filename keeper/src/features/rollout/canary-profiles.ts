@@ -1,4 +1,4 @@
-/** Has the profiles of a process with a change and one without compared, once for each role of a rollout. */
+/** Compares the profiles of a process with a change and one without it, once for each role of a rollout. */
 
 import { limits } from '../../base/limits.js'
 import type { CanaryProfiles, RoleRollout } from '../../model/records/rollout.js'

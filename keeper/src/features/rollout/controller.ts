@@ -142,13 +142,8 @@ function advance(tx: Tx, rollout: Rollout, evaluated: readonly Evaluation[]): vo
     writeRollout(tx, rollout, parts, 'goes to unhealthy processes first', by)
   } else if (next) {
     const step = next.step + 1
-    writeRollout(
-      tx,
-      rollout,
-      [{ ...next, step, stepWallMs: tx.wallMs }],
-      `begins step ${step} of ${next.turns.length}`,
-      by,
-    )
+    const what = `begins step ${step} of ${next.turns.length}`
+    writeRollout(tx, rollout, [{ ...next, step, stepWallMs: tx.wallMs }], what, by)
   } else if (over.length === rollout.record.roles.length) writeEnd(tx, rollout, { ...by, as: 'done' }, over)
 }
 

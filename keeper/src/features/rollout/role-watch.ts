@@ -59,7 +59,7 @@ export interface RolloutRound extends Scene {
 const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 
-/** `outside` is what speaks against the change in other roles. */
+/** `outside` is the harm that the change does in other roles. */
 export function evaluate(examination: Examination, part: RoleRollout, round: RolloutRound, outside: Harm): Evaluation {
   const { rollout, deployments, statuses } = round
   const { role, step } = part
@@ -68,7 +68,7 @@ export function evaluate(examination: Examination, part: RoleRollout, round: Rol
     !placement || rollout.isNewProgram(role, placement.revision)
   const hasRoleFile = part.names.includes(roleFileName(role))
   const terms = { ...part, revision: rollout.revision, watchMs, hasProgram, hasRoleFile }
-  const all = examination.hear(round, role, {
+  const all = examination.examine(round, role, {
     terms,
     sightings: sightingsOf(part, round),
     statuses: statuses.ofRole(role),
@@ -160,7 +160,7 @@ function delayOf(isComplete: boolean, fetching: readonly string[]): VerdictFindi
   return fetching[0] ? { cause: 'arriving', reason: `waits for the artefact on ${briefList(fetching)}` } : undefined
 }
 
-/** True for a process that is stopped or cannot be heard. An instance without a host is neither. */
+/** True for a process that is stopped or unreachable. An instance without a host is neither. */
 function isSilent({ isConcerned, presence, process: { placement }, delivery }: Witness): boolean {
   if (!isConcerned) return false
   if (placement) return presence !== 'here' && placement.host !== '' && !placement.job
@@ -171,7 +171,7 @@ function isSilent({ isConcerned, presence, process: { placement }, delivery }: W
 function brakeOf({ passedOver = 0 }: RoleRollout, witnesses: readonly Witness[]): string | undefined {
   const isDeployed = witnesses.some(({ process }) => process.placement)
   const all = isDeployed ? witnesses.filter((one) => one.presence === 'here' || isSilent(one)) : witnesses
-  // A crash loop without an agent looks like silence, and must not hold up its cure.
+  // A crash loop without an agent looks like silence, and must not delay the change that fixes it.
   const silent = all
     .filter((one) => isSilent(one) && !(one.presence === 'here' && (one.wasSick || one.troubledMs !== undefined)))
     .map(({ instance }) => instance)
@@ -207,7 +207,7 @@ function afterSwaps(part: RoleRollout, all: readonly Witness[], { is }: Judged):
   )
   const other = new Map<string, string>()
   for (const { instance, isReached, health, process, wasSick } of all) {
-    // One that has only just fallen ill may recover, and then give evidence.
+    // A process that has just become unhealthy may recover, and then give evidence.
     const isSick = health.state === 'unhealthy' && (wasSick || is === 'inconclusive')
     const out = !isReached && isSick && process.placement && blocked.pop()
     if (out) other.set(instance, out.instance).set(out.instance, instance)

@@ -141,7 +141,7 @@ function viewOf(
 
 /** The role's record once an operator lets it go on without the processes that halt it. */
 function goingOn(part: RoleRollout, { braked, silent, judged }: RolloutProgress): RoleRollout {
-  // A brake excuses only silence. What its processes do with the change when they are back still counts.
+  // Lifting a brake skips only the silence. If its processes return and fail with the change, that still counts.
   if (braked) return { ...part, passedOver: silent }
   return { ...part, excused: [...new Set([...(part.excused ?? []), ...(judged?.doubted ?? [])])] }
 }

@@ -8,12 +8,11 @@ import type { VerdictRecord, WatchedAction } from '../../model/records/verdict.j
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { restartMsOf } from '../../model/role.js'
 import { StatusReader } from '../../model/status/read.js'
-import { hasObeyed } from '../../model/verdict/action.js'
 import { Examination } from '../../model/verdict/examination.js'
 import { OldProblems } from '../../model/verdict/harm.js'
 import type { Scene } from '../../model/verdict/look.js'
-import type { WatchProgress } from '../../model/verdict/told.js'
-import { runsNothing, type VerdictFinding, type Witness } from '../../model/verdict/types.js'
+import type { WatchProgress } from '../../model/verdict/read.js'
+import { hasObeyed, runsNothing, type VerdictFinding, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Watch, WatchRound } from './types.js'
 
@@ -26,7 +25,7 @@ const about = (path: string, cause: VerdictFinding['cause'], reason: string, isD
 
 export class ActionWatch implements Watch {
   readonly names = new Set<string>()
-  /** Empty for the shortest watch. That goes by the records alone, and so waits for no heartbeat or metric. */
+  /** Empty for the shortest watch, which reads only the records, and so waits for no heartbeat or metric. */
   readonly tracked: ReadonlySet<string>
   readonly examination: Examination
   readonly #record: VerdictRecord
@@ -56,7 +55,7 @@ export class ActionWatch implements Watch {
       all.filter((one) => this.#mustComeUp(one)),
       ({ path }) => roleOf(path),
     )
-    const witnesses = [...byRole].flatMap(([role, some]) => this.#hear(scene, round, role, some))
+    const witnesses = [...byRole].flatMap(([role, some]) => this.#examine(scene, round, role, some))
     const open = [
       ...witnesses.flatMap(({ says, path, health }) =>
         says === 'nothing' ? about(path, 'no-evidence', health.reason, true) : [],
@@ -81,17 +80,17 @@ export class ActionWatch implements Watch {
     return { judged: end ? { ...judged, ...end, is: 'inconclusive' } : judged, sick: [], failing: [], gone: [] }
   }
 
-  /** A drain asks only that a sick or stopped process leaves. A job is judged by its run. */
+  /** After a drain, a sick or stopped process only has to leave the host. A job is judged by its run. */
   #mustComeUp({ path, placement, stopped }: Process): boolean {
     return !placement?.job && (this.#action.kind === 'restart' || (!stopped && !this.#sick.has(path)))
   }
 
-  #hear(scene: Scene, { waitOf }: WatchRound, role: string, some: readonly Process[]): Witness[] {
+  #examine(scene: Scene, { waitOf }: WatchRound, role: string, some: readonly Process[]): Witness[] {
     const { statuses } = scene
     const { watchMs, wallMs } = this.#record
     const sick = some.filter(({ path }) => this.#sick.has(path))
     const reached = { delivery: { state: 'has' }, isReached: true, isConcerned: true, reachedMs: wallMs } as const
-    return this.examination.hear(scene, role, {
+    return this.examination.examine(scene, role, {
       sightings: some.map(({ path }) => ({ ...reached, path, wait: waitOf(path) })),
       // Without rows, no metric would ever arrive.
       statuses: new Map(some.map((one) => [one.path, { ...statuses.of(one), ...(!scene.rows && { expected: [] }) }])),

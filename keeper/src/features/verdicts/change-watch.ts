@@ -16,8 +16,8 @@ import { Examination } from '../../model/verdict/examination.js'
 import { harmOf, OldProblems } from '../../model/verdict/harm.js'
 import type { Terms } from '../../model/verdict/look.js'
 import { clearsChange } from '../../model/verdict/outcome.js'
+import type { WatchProgress } from '../../model/verdict/read.js'
 import type { Watched } from '../../model/verdict/stored.js'
-import type { WatchProgress } from '../../model/verdict/told.js'
 import { OVERDUE_MS, type Sighting, type Witness } from '../../model/verdict/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Watch, WatchRound } from './types.js'
@@ -44,7 +44,7 @@ export class ChangeWatch implements Watch {
   #troubled = new Set<string>()
   /** The time in which the processes without a row of their own have been well with the change. */
   #well: { readonly sinceAt: number; readonly untilAt: number } | undefined
-  /** True once all of those have had it at one look. */
+  /** True once all those processes have had the change at the same check. */
   #hasArrived = false
 
   constructor(store: StoreReader, watched: Watched, set: ChangeSetRecord) {
@@ -73,7 +73,7 @@ export class ChangeWatch implements Watch {
         const process = count ? undefined : statuses.processAt(path)
         return process && (process.live || process.placement || round.rows.has(path))
       })
-      return this.examination.hear(round, role, {
+      return this.examination.examine(round, role, {
         well,
         sightings,
         terms: this.#termsOf(round, role),
@@ -108,7 +108,7 @@ export class ChangeWatch implements Watch {
     }
   }
 
-  /** Stops tracking a process separately once it equals the plainly well ones. */
+  /** Stops tracking a process separately once it is like the healthy processes that share a row. */
   #track(witnesses: readonly Witness[], plainMs: number): void {
     for (const one of witnesses) {
       const isProven = one.wellMs >= plainMs && one.provenAgoMs <= OVERDUE_MS
@@ -154,7 +154,7 @@ export class ChangeWatch implements Watch {
     return sightings
   }
 
-  /** A later rollout answers for the failures of its canaries, and the other processes show whether this change is good. */
+  /** Omits the canaries of a later rollout, because their failures count against that rollout. */
   #withoutCanaries(role: string, all: Sighting[], { rollouts }: WatchRound): Sighting[] {
     const early = rollouts.find(
       ({ revision, record }) =>
@@ -172,7 +172,7 @@ export class ChangeWatch implements Watch {
     const own = ({ name, wanted, runs, delivery }: ChangedValue): Delivery => {
       // A later change inherits a failure that began with this one.
       if (wanted === revision || (delivery.failingSince ?? wanted) <= revision) return delivery
-      // It lags behind a later change, or has refused that. A refused undo has brought back the newest watched value.
+      // The process lags behind a later change, or has refused it. The refusal of an undo counts against the newest watched change.
       const isOfLater =
         !delivery.refusal || changeSetAt(store, wanted)?.undoes === undefined || (newest.get(name) ?? 0) > revision
       if (isOfLater && runs >= revision) return { state: 'has' }
@@ -196,7 +196,7 @@ export class ChangeWatch implements Watch {
       awaitsHosts: hasRoleFile,
       watchMs: record.watchMs,
       startMs: statuses.roleAt(role).startMs,
-      // All processes have the change, so the whole of `start` would be too long an outage.
+      // All processes have the change, so waiting for the whole start timeout would be too long an outage.
       failingStartMs: statuses.roleAt(role).startMs * FAILING_START_SHARE,
       hasProgram: (process, spec) => !hasRoleFile || runsWantedProgram(process, spec),
     }

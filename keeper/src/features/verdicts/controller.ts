@@ -11,16 +11,16 @@ import { readRollouts } from '../../model/rollout/record.js'
 import { StatusReader } from '../../model/status/read.js'
 import { namesReachedBy } from '../../model/verdict/concerned.js'
 import { byPath, type Judged } from '../../model/verdict/examination.js'
+import { noProgress, rolloutAt, verdictAt, type WatchProgress } from '../../model/verdict/read.js'
 import {
   isOpen,
   readOpenVerdicts,
   readWatched,
   resultOf,
-  type VerdictNews,
+  type VerdictUpdate,
   type Watched,
   writeVerdict,
 } from '../../model/verdict/stored.js'
-import { noProgress, rolloutAt, verdictAt, type WatchProgress } from '../../model/verdict/told.js'
 import { sizeOf } from '../../model/verdict/types.js'
 import { type Reconciler, type Scope, termCondition } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -58,7 +58,7 @@ function watchOf(store: StoreReader, watched: Watched): Watch | undefined {
 
 const rolesOf = (doubts: ErrorDoubts = {}): Set<string> => new Set(Object.keys(doubts).filter((role) => doubts[role]))
 
-/** A new leader excuses failures at first, so the watch that it goes on with ends later. */
+/** A new leader ignores failures for `rolloutRecoveryMs`, so a watch that it takes over ends that much later. */
 function isOver(
   { wallMs, watchMs }: VerdictRecord,
   { moment: { nowMs, ledSinceMs } }: WatchRound,
@@ -76,9 +76,9 @@ export class VerdictWatches implements Reconciler {
   /** By path: the revision at which one of its `tracedKinds` last changed. Empty without an open verdict. */
   readonly #traced = new Map<string, number>()
   #pauseMs: number = limits.rolloutCheckMs
-  /** When the next round is due. A change gets one pause to arrive, so that no look slows its push. */
+  /** When the next round is due. A new change delays it by one pause, so that the round does not slow its push. */
   #dueAt: number | undefined
-  /** Only one change may put a round off, or a series of them would never be judged. */
+  /** Only one change may delay a round, or a series of changes would never be judged. */
   #isPutOff = false
 
   constructor(options: WatchesOptions, scope: Scope) {
@@ -133,7 +133,7 @@ export class VerdictWatches implements Reconciler {
     return this.#pauseMs
   }
 
-  /** The watches that need a look, those that have waited longest first. */
+  /** The watches that need a check, starting with those that have waited longest. */
   #due(now: number): Open[] {
     const { store } = this.#options.member
     for (const open of this.#open.values()) {
@@ -172,7 +172,7 @@ export class VerdictWatches implements Reconciler {
   }
 
   async #judge(due: readonly Open[], round: WatchRound): Promise<void> {
-    const news = new Map<Watched, VerdictNews>()
+    const updates = new Map<Watched, VerdictUpdate>()
     const count = Math.floor(limits.watchWorkMax / (limits.watchWork + round.rows.size + round.exceptions.size))
     for (const { watched, seen } of due.slice(0, Math.max(1, count))) {
       // A take-back may have closed it.
@@ -181,27 +181,27 @@ export class VerdictWatches implements Reconciler {
       seen.progress = inOnePass(round.store, () => seen.watch.judge(round))
       const { judged } = seen.progress
       const found = watched.record.result
-        ? this.#laterNews(watched, judged)
-        : await this.#firstNews(watched, judged, round, round.now - seen.firstAt)
+        ? this.#laterUpdate(watched, judged)
+        : await this.#firstUpdate(watched, judged, round, round.now - seen.firstAt)
       const { errorDoubts } = seen.watch.examination
       const areStored = isDeepStrictEqual(rolesOf(errorDoubts), rolesOf(watched.record.errorDoubts))
-      if (found || !areStored) news.set(watched, { ...found, ...(!areStored && { errorDoubts }) })
+      if (found || !areStored) updates.set(watched, { ...found, ...(!areStored && { errorDoubts }) })
     }
-    if (news.size === 0) return
+    if (updates.size === 0) return
     await this.#scope.transact((tx) => {
-      for (const [watched, found] of news)
+      for (const [watched, found] of updates)
         if (readWatched(tx.store, watched.revision)?.modRevision === watched.modRevision)
           writeVerdict(tx, watched, found)
     })
   }
 
   /** A doubt is stored only when the watch is over, because it may still turn out to be a failure. */
-  async #firstNews(
+  async #firstUpdate(
     watched: Watched,
     judged: Judged,
     round: WatchRound,
     ageMs: number,
-  ): Promise<VerdictNews | undefined> {
+  ): Promise<VerdictUpdate | undefined> {
     const { is } = judged
     if (is === 'pending' || (is === 'inconclusive' && !isOver(watched.record, round, ageMs))) return undefined
     const result = resultOf(judged, is, this.#options.clock.wall())
@@ -215,7 +215,7 @@ export class VerdictWatches implements Reconciler {
     }
   }
 
-  /** Nothing moves by itself during a pause. An old snapshot may lack the verdict that proved the change long ago. */
+  /** Nothing is taken back while control is paused. An old snapshot may lack the verdict that proved the change. */
   #goesBack({ record: { subject, storeEpoch, result, wallMs } }: Watched): boolean {
     const { member, clock } = this.#options
     const isRestored = storeEpoch !== member.status().identity.storeEpoch
@@ -223,7 +223,7 @@ export class VerdictWatches implements Reconciler {
     return subject.goesBack && !result && !isStale && !isControlPaused(member.store)
   }
 
-  /** A refusal names its change. Any other failure may come from each change of the role whose watch still runs. */
+  /** A refusal identifies its change. Any other failure may come from any change of the role that is still watched. */
   #takeBack(failing: Watched, result: StoredVerdict, round: WatchRound): Promise<unknown> {
     const { configs } = this.#options
     const isAnonymous = result.cause === 'failed' || result.cause === 'errors'
@@ -231,7 +231,7 @@ export class VerdictWatches implements Reconciler {
       const isSuspect = isAnonymous && this.#goesBack(watched) && seen?.watch.reaches(round, result.role)
       return seen && (watched.revision === failing.revision || isSuspect) ? seen.watch : []
     })
-    // A rollout that builds on them goes first. It may have their mistake, and would be compared with failing processes.
+    // A rollout that builds on these changes is taken back first. It may have their mistake, and would be compared with failing processes.
     const building = round.rollouts.find(
       ({ revision, record: { neverGoesBack, names } }) =>
         isAnonymous &&
@@ -249,10 +249,10 @@ export class VerdictWatches implements Reconciler {
   }
 
   /** After its watch a change never goes back, but its processes may still prove it, or recover. */
-  #laterNews({ record, revision }: Watched, judged: Judged): VerdictNews | undefined {
+  #laterUpdate({ record, revision }: Watched, judged: Judged): VerdictUpdate | undefined {
     const { member, clock } = this.#options
     const { store } = member
-    const end = (as: VerdictEnd['as']): VerdictNews => ({
+    const end = (as: VerdictEnd['as']): VerdictUpdate => ({
       end: { as, author: KEEPER_AUTHOR, reason: '', wallMs: clock.wall() },
     })
     const set = changeSetAt(store, revision)

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import { type LeaderProgress, noProgress } from '../../model/verdict/told.js'
+import { type LeaderProgress, noProgress } from '../../model/verdict/read.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Feature, Platform } from '../feature.js'
@@ -11,7 +11,7 @@ export interface VerdictsOptions extends Omit<WatchesOptions, keyof Platform> {
 }
 
 export interface VerdictsFeature extends Feature {
-  /** The leader's last look at these watches, and at all rollouts. Never rejects. */
+  /** The leader's last results for these watches and for all rollouts. Never rejects. */
   progressAtLeader(revisions: readonly number[]): Promise<LeaderProgress>
 }
 

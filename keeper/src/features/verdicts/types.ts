@@ -2,7 +2,7 @@ import type { Rollout } from '../../model/rollout/record.js'
 import type { LiveRow } from '../../model/status/row.js'
 import type { Examination } from '../../model/verdict/examination.js'
 import type { Scene } from '../../model/verdict/look.js'
-import type { WatchProgress } from '../../model/verdict/told.js'
+import type { WatchProgress } from '../../model/verdict/read.js'
 import type { Wait } from '../../model/verdict/types.js'
 
 export interface WatchRound extends Scene {
@@ -20,7 +20,7 @@ export interface WatchRound extends Scene {
 export interface Watch {
   /** The processes that need a row of their own. */
   readonly tracked: ReadonlySet<string>
-  /** The configs whose refusal it answers for. */
+  /** The configs whose refusal counts against this watch. */
   readonly names: ReadonlySet<string>
   /** The id of the change set that a take-back would undo. A restart and a drain have none. */
   readonly id?: string

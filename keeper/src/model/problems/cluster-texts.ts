@@ -10,13 +10,8 @@ const othersTakeOver: Sentence = ['If the other keepers do better, they take ove
 /** Says how many more keepers may fail. `spare` is negative if the quorum is lost already. */
 function keepersLeft(spare: number): Sentence[] {
   if (spare < 0) return []
-  return [
-    [
-      spare === 0
-        ? 'The other keepers go on. If one more fails, nothing can be published.'
-        : 'The other keepers go on.',
-    ],
-  ]
+  if (spare === 0) return [['The other keepers go on. If one more fails, nothing can be published.']]
+  return [['The other keepers go on.']]
 }
 
 export const clusterTexts = {

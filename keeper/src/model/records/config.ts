@@ -159,7 +159,7 @@ export interface ChangedSecret {
   readonly origin?: string
   /** Set for a rerun: the revision of the change set that has just brought the same value. */
   readonly repeats?: number | undefined
-  /** The same for a change in waves. It stands for that change set in its verdict and its undo. */
+  /** The same for a change in waves, which shares the verdict and the undo of that change set. */
   readonly adopts?: number
   /** Set if the secret did not exist before. */
   readonly isNew?: true
@@ -176,11 +176,11 @@ export interface PublishedTree {
   /** The id of its change set. Absent up to 0.12.0. */
   readonly changeSet?: string
   readonly git?: GitOrigin
-  /** The configs whose live content the files took up from an intervention, each with its revision. */
+  /** The configs whose files took over the live content of an undo, rollback or edit, each with its revision. */
   readonly adopted?: Readonly<Record<string, number>>
 }
 
-/** Where the commit of a publish lies in git's history. A checkout that lacks the commit finds its rebased copy by it. */
+/** The place of a published commit in git's history. A checkout without the commit uses it to find a rebased copy. */
 export interface GitOrigin {
   /** The commit and its newest ancestors, newest first. */
   readonly commits: readonly string[]

@@ -53,7 +53,7 @@ export interface SlotRecord {
   readonly handOver?: true
 }
 
-/** `/<ns>/demoted/<cluster>/<role>/<instance>`: it has lost a slot by ill health, and has not been well in one since. */
+/** `/<ns>/demoted/<cluster>/<role>/<instance>`: it lost a slot for being unhealthy, and has not been healthy in one since. */
 export interface DemotedRecord {
   readonly v: 1
   /** Its first and its last handover. */
@@ -158,7 +158,7 @@ export interface HandlingRecord {
   readonly principals?: readonly string[]
   /** Keyed by `timeZone cron`. The time of the schedule's last firing, or of its creation if it has not fired. */
   readonly schedules: Readonly<Record<string, number>>
-  /** By the same keys: the firings that have come. They matter once `schedules` has followed the time back. */
+  /** By the same keys: the past firings. They prevent a repeat once `schedules` has followed the clock backwards. */
   readonly fired?: Readonly<Record<string, readonly FiredSpan[]>>
 }
 

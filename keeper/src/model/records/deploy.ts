@@ -79,7 +79,7 @@ export interface PlacementRecord {
   readonly movesTo?: string | undefined
   /** The hosts that the instance left because this program kept failing there, and when it left the last one. */
   readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
-  /** Read it with `lastGoodStart`. A step of the clock leaves it, as it does the history. */
+  /** Read it with `lastGoodStart`. Like the history, it is not adjusted when the clock steps. */
   readonly lastUpAtMs?: number | undefined
   /** Who requested a restart, and why. Set until that restart begins. */
   readonly restart?: string | undefined

@@ -56,7 +56,7 @@ export interface JobState {
   readonly isDue: boolean
   /** Every firing up to this time has had its run, or was skipped. */
   readonly afterWallMs: number
-  /** The firings that have come. They matter once `afterWallMs` has followed the time back. */
+  /** The past firings. They prevent a repeat once `afterWallMs` has followed the clock backwards. */
   readonly fired?: readonly FiredSpan[] | undefined
   /** The `deploy.at` and time zone that `afterWallMs` is about. */
   readonly at?: string | undefined

@@ -38,7 +38,7 @@ export const problemKinds = [
   'rejected',
   'job-failed',
   'job-overdue',
-  // A bad change stays, and no problem of its processes says so.
+  // A bad change stays live, and no problem of its processes reports that.
   'bad-change',
   'reverted',
   'rollout-stuck',

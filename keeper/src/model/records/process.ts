@@ -144,7 +144,7 @@ export interface RestartRecord {
   readonly reason: string
 }
 
-/** How a rendered config has fared: the value that was sent last, and the one that the program runs. */
+/** The state of a rendered config: the value that was sent last, and the one that the program runs. */
 export interface FileRow {
   readonly name: string
   readonly hash: string

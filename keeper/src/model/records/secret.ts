@@ -12,7 +12,7 @@ export interface SecretRecord extends Authored {
   readonly changeSet?: string
   /** The id of the change set that first stored this value. An undo brings it back with the value. */
   readonly origin?: string
-  /** Random, and stays with the value like `origin`, which two changes in waves may share. Absent up to 0.14.0. */
+  /** A random id of the value. Unlike `origin`, two changes in waves never share it. Absent up to 0.14.0. */
   readonly valueId?: string | undefined
 }
 

@@ -21,7 +21,7 @@ export interface Tally {
   readonly errors?: string
 }
 
-/** The counts that have raised a doubt about a role's errors. It is stored, so that an election does not end it. */
+/** The counts that have raised a doubt about a role's errors. They are stored, so that the doubt survives an election. */
 export interface ErrorDoubt {
   readonly changed: RequestCounts
   readonly without: RequestCounts
@@ -81,7 +81,7 @@ export interface VerdictRecord {
   readonly errorDoubts?: ErrorDoubts
   /** Absent during the watch. Only `inconclusive` may change later, to `good`. */
   readonly result?: StoredVerdict
-  /** Why the leader has stopped looking, though the result is not `good`. */
+  /** Why the leader has stopped watching, though the result is not `good`. */
   readonly end?: VerdictEnd
 }
 

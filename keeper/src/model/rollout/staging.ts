@@ -20,7 +20,7 @@ import { holdersByStep, instancesByStep } from './steps.js'
 export interface ConfigDraft extends ConfigChange {
   /** Set if only keys of a role file change that need no rollout, such as `count`. They take effect at once. */
   readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
-  /** Set if the files revert a held config: what they give. The draft is then that of an undo, which keeps the edit. */
+  /** Set if the files revert a held config: the config that they give. The draft is then an undo, which keeps the edit. */
   readonly inPlaceOf?: ConfigRecord
 }
 
@@ -129,7 +129,7 @@ function restartsOf({ before, after }: RoleChange): number {
 const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
   drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
 
-/** The labels of the processes that a rollout brings the change to. Any other would prove nothing in the first step. */
+/** The labels of the processes that a rollout brings the change to. Any other process would prove nothing in a step. */
 function pacedProcesses(view: StagingView, change: RoleChange, { touched }: Touches): Labels[] {
   const { role, after } = change
   const own = touched.filter(({ subject }) => subject.role === role)
@@ -270,10 +270,8 @@ export const deployGuards = (view: StagingView, change: Pick<StagedChange, 'draf
 /** E_ROLLING_OUT for each of the rollouts that covers a config of the drafts. */
 export function rolloutConflicts(rollouts: readonly Rollout[], drafts: readonly ConfigDraft[]): KeeperError[] {
   return rollouts.flatMap((rollout) => {
-    const names = sharedNames(
-      rollout,
-      drafts.filter(({ operating }) => !operating),
-    )
+    const staged = drafts.filter(({ operating }) => !operating)
+    const names = sharedNames(rollout, staged)
     if (names.length === 0) return []
     const message = `${titleOf(rollout)} changes ${briefList(names)}, too: \`keeper undo r${rollout.revision}\` first`
     return [new KeeperError('E_ROLLING_OUT', message, { names: names.slice(0, 100), revision: rollout.revision })]

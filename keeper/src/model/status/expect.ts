@@ -29,7 +29,7 @@ export type Baseline = ReadonlyMap<string, Measure>
 /** A value that missed its expectation before a change is the change's fault only if it gets worse by this factor. */
 const WORSE_FACTOR = 2
 
-/** A histogram's p99 meets a bound only if its whole bucket does, because nothing else is proven. */
+/** A histogram's p99 meets a bound only if its whole bucket does, because its place in the bucket is unknown. */
 export function meets({ below, above }: Expectation, { min = -Infinity, max = Infinity }: Measure): boolean {
   const isPoint = min === max
   const isLowEnough = below === undefined || max < below || (!isPoint && max === below)
@@ -78,7 +78,7 @@ function valueText({ min, max }: Measure): string {
 /** Stands for the counters of a role's `errors` among the expected metrics. */
 export const REQUEST_COUNT = 'the count of requests'
 
-/** Why a process that its role's `errors` concerns says nothing of its requests. */
+/** Why a process of a role with `errors` reports no request counts. */
 export const UNCOUNTED =
   'a program with the SDK must give it its registry, and one without needs deploy.up. Both need 0.15.0'
 

@@ -8,10 +8,10 @@ import { hasRecord, readRecord } from '../read.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import { type RoleSpec, readRole } from '../role.js'
 import type { Fault } from './fault.js'
+import { readUnlisted } from './record-faults.js'
 import type { LiveRow } from './row.js'
 import { faultsOfRow } from './row-faults.js'
 import { type ProcessStatus, statusOf } from './status.js'
-import { readUnlisted } from './unlisted.js'
 
 /** A process whose level is `wrong` or `unknown`: `TroubledProcess` on the wire. */
 export interface Troubled extends Pick<ProcessStatus, 'condition' | 'reason'> {

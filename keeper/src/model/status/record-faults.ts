@@ -1,10 +1,13 @@
 import { limits } from '../../base/limits.js'
+import type { StoreReader } from '../../store/types.js'
 import { type Health, OUTLIVED_FACTOR } from '../health.js'
 import { jobFaultOf } from '../job.js'
 import { kindsByCause } from '../problems/list.js'
 import { currentRun, isFenced, keysCheckOf, type Process, roleOf } from '../process.js'
+import { readRecords } from '../read.js'
 import type { ProblemKind } from '../records/problem.js'
 import type { FinalStateRecord } from '../records/process.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
 import { type RoleSpec, roleFileName } from '../role.js'
 import { causeOf } from '../sentences.js'
 import type { Fault } from './fault.js'
@@ -38,7 +41,7 @@ function kindOf({ life, placement }: Process, { state, cause }: Health): Problem
 function healthFault({ process, health, role, final, nowMs }: Records): Fault | undefined {
   const kind = kindOf(process, health)
   if (!kind) return undefined
-  // A process whose keeper has shut it out looks as if it hangs.
+  // A process that its keeper has shut out would otherwise look hung.
   if (!process.live && final?.refusal && final.endedWallMs === health.sinceMs) return refusedFault(final.refusal)
   const { reason, origin } = health
   if (kind === 'crashing')
@@ -107,4 +110,18 @@ export function namesakeWarning({ process: { live }, final, nowMs }: Records): s
   const { host, pid, incarnation } = final.identity
   const isOther = incarnation !== live.identity.incarnation
   return isOther ? `it took its name from pid ${pid} on ${host}, which may still run` : undefined
+}
+
+/** The faults of instances that rendered lists omit, by path. The latest omission counts, because a change may cause it. */
+export function readUnlisted(store: StoreReader, role: string): Map<string, Fault> {
+  const omissions = readRecords(store, DEFAULT_NAMESPACE, 'unlisted', role)
+    .flatMap(({ record }) => record.omissions)
+    .sort((a, b) => a.sinceWallMs - b.sinceWallMs)
+  return new Map(
+    omissions.map(({ instance, config, reason, sinceWallMs }) => {
+      // The text does not name the config, because a reader of the role need not be allowed to know it.
+      const text = `a rendered list leaves it out: ${reason}`
+      return [`${role}/${instance}`, { kind: 'unlisted', subject: config, reason, text, sinceMs: sinceWallMs }]
+    }),
+  )
 }

@@ -34,14 +34,8 @@ function accessFaults({ path, refusal, token }: LiveRow): Fault[] {
   if (refusal) return roleOf(path) === AGENT_ROLE ? [refusedFault(refusal)] : []
   if (!token) return []
   const { principal, endsMs } = token
-  return [
-    {
-      kind: 'token',
-      reason: `${principal.replace(':', ' ')} ends at ${new Date(endsMs).toISOString()}`,
-      principal,
-      weight: 'warning',
-    },
-  ]
+  const reason = `${principal.replace(':', ' ')} ends at ${new Date(endsMs).toISOString()}`
+  return [{ kind: 'token', reason, principal, weight: 'warning' }]
 }
 
 function silenceFault({ connected, reader, since, silentMs = 0, refusal }: LiveRow, nowMs: number): Fault | undefined {
@@ -59,26 +53,14 @@ function configFault(
 ): Fault | undefined {
   // The leader fills in `of`, the number of readers, from the reports of all members.
   const about = { subject: name, facts: { config: { wanted, runs, of: 0, ...(failingSince && { failingSince }) } } }
-  if (status === 'needs restart')
-    return {
-      kind: 'behind',
-      reason,
-      text: `it needs a restart for ${name} r${wanted}: ${reason}`,
-      sinceMs: atUnixMs,
-      ...(nowMs - atUnixMs < limits.problemBehindMs && { weight: 'brief' }),
-      subject: name,
-      facts: { config: { ...about.facts.config, needsRestart: true } },
-    }
-  if (status === 'not yet') {
-    const isBrief = nowMs - atUnixMs < limits.problemBehindMs
-    return {
-      kind: 'behind',
-      reason: '',
-      text: `it has not applied ${name} r${wanted}`,
-      ...(isBrief && { weight: 'brief' }),
-      ...about,
-    }
+  const brief = nowMs - atUnixMs < limits.problemBehindMs && ({ weight: 'brief' } as const)
+  if (status === 'needs restart') {
+    const text = `it needs a restart for ${name} r${wanted}: ${reason}`
+    const config = { ...about.facts.config, needsRestart: true } as const
+    return { kind: 'behind', reason, text, sinceMs: atUnixMs, ...brief, subject: name, facts: { config } }
   }
+  if (status === 'not yet')
+    return { kind: 'behind', reason: '', text: `it has not applied ${name} r${wanted}`, ...brief, ...about }
   if (status !== 'rejected' && status !== 'failed') return undefined
   const text = `it ${status === 'failed' ? 'failed on' : 'refuses'} ${name} r${wanted}${reason && `: ${reason}`}`
   return { kind: status, reason, text, sinceMs: atUnixMs, ...about }
@@ -86,26 +68,17 @@ function configFault(
 
 function loadFaults({ errors = 0, slow }: LiveRow, nowMs: number): Fault[] {
   const faults: Fault[] = []
-  if (errors * 100 > limits.problemErrorsPercent)
-    faults.push({
-      kind: 'errors',
-      reason: '',
-      text: `its error rate is ${Math.round(errors * 100)} %`,
-      facts: { errors },
-    })
+  if (errors * 100 > limits.problemErrorsPercent) {
+    const text = `its error rate is ${Math.round(errors * 100)} %`
+    faults.push({ kind: 'errors', reason: '', text, facts: { errors } })
+  }
   if (slow) {
     const { lagMs, stallMs, agoMs } = slow
     const seenMs = Math.round(nowMs - agoMs)
     const how =
       stallMs > limits.slowStallMs ? `stalled for ${Math.round(stallMs)} ms` : `is ${Math.round(lagMs)} ms late`
-    faults.push({
-      kind: 'slow',
-      reason: '',
-      text: `its event loop ${how}`,
-      sinceMs: seenMs,
-      seenMs,
-      facts: { lagMs, stallMs },
-    })
+    const text = `its event loop ${how}`
+    faults.push({ kind: 'slow', reason: '', text, sinceMs: seenMs, seenMs, facts: { lagMs, stallMs } })
   }
   return faults
 }
@@ -117,7 +90,7 @@ export function expectFaults(expected: readonly ExpectedMetric[], nowMs: number)
   const faults: Fault[] = []
   const sinceOf = (some: readonly ExpectedMetric[]): number =>
     Math.round(nowMs - Math.max(...some.map(({ absentMs }) => absentMs)))
-  // The earlier of the two values that miss was taken a sample before the newest.
+  // `unmet` needs two misses, so the fault began one sample before the newest.
   if (unmet.length > 0)
     faults.push({
       kind: 'unmet',

@@ -20,8 +20,8 @@ export interface RowFilter {
   /** Adds `change`. */
   readonly change?: ChangeFilter
   /**
-   * Adds `changed`, for the values from the revision `since` on. The processes of a role that are plainly well and have
-   * the same such values share one row. Those of `paths` get their own, and no other agent is listed.
+   * Adds `changed`, for the values from the revision `since` on. The healthy processes of a role that have the same such
+   * values share one row. Each process in `paths` gets its own row, and only agents in `paths` are listed.
    */
   readonly watch?: { readonly since: number; readonly paths: readonly string[] }
 }

@@ -58,7 +58,7 @@ export function reasonWithRefusals({ level, condition, reason, faults }: Process
   return level === 'wrong' ? [reason, ...refusals.map((one) => one.text ?? one.reason)].join(' · ') : reason
 }
 
-/** Heartbeats are no evidence for a process that has applied no value of a config. It may still serve, so it stays listed. */
+/** A process that has applied no value of a config is shown as `unknown`. It may still serve, so discovery lists it. */
 export function shownHealth({ health, faults }: ProcessStatus): Health {
   const lacking = faults.find(({ kind, facts }) => kind === 'failed' && facts?.config?.runs === 0)
   if (!lacking || health.state !== 'healthy') return health
@@ -68,7 +68,7 @@ export function shownHealth({ health, faults }: ProcessStatus): Health {
 function expectedOf({ process, health, role, rows, nowMs }: StatusEvidence): readonly ExpectedMetric[] {
   const reported = rows.find((row) => row.expected)?.expected
   if (reported || health.state !== 'healthy' || process.placement?.job) return reported ?? []
-  // A program without a session sends no metric. Of one with a session, no keeper has said anything yet.
+  // A program without a session sends no metric. For one with a session, no keeper has reported yet.
   const absentMs = process.live || !process.placement ? 0 : nowMs - health.sinceMs
   const counted = role.errors && !process.live ? [{ metric: REQUEST_COUNT, fault: UNCOUNTED }] : []
   return [...role.expect, ...counted].map((expectation) => ({ ...expectation, values: [], absentMs }))
@@ -82,7 +82,7 @@ function faultsOf(evidence: StatusEvidence, expected: readonly ExpectedMetric[])
   )
   const all = [
     ...(isOnlyReader ? [] : faultsOfRecords(evidence)),
-    ...seen.filter((fault) => isNews(fault, process, health)),
+    ...seen.filter((fault) => isUnexplained(fault, process, health)),
     ...(process.live ? [] : expectFaults(expected, nowMs)),
   ]
   // A keeper ends the stream of a process that it refuses, and every stream when it has no quorum.
@@ -94,7 +94,7 @@ function faultsOf(evidence: StatusEvidence, expected: readonly ExpectedMetric[])
 }
 
 /** False for a fault that the process's health or its placement already explains. */
-function isNews({ kind, facts }: Fault, process: Process, { state }: Health): boolean {
+function isUnexplained({ kind, facts }: Fault, process: Process, { state }: Health): boolean {
   const { placement } = process
   if (state === 'stopped') return false
   if (kind === 'away') return state !== 'unhealthy' && state !== 'starting'

@@ -94,7 +94,7 @@ interface ExitStreak {
   lastAt: number
   exits: number
   reason: string
-  /** One exit may be reported twice: by the session's end and by the agent. This is a report without its second. */
+  /** An exit may be reported twice: by the session's end and by the agent. This is a report whose twin has not come. */
   unpaired?: TimelineLine | undefined
 }
 

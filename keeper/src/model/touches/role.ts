@@ -198,7 +198,7 @@ export class RoleTouches {
     return !identity || !isAgentsSession(identity)
   }
 
-  /** An instance without a session may be reconnecting, if others of its role have the SDK, or fail on a config. */
+  /** True if an instance without a session may read configs: its role uses the SDK, or it may be failing on a config. */
   #mayRead({ path, labels }: Subject): boolean {
     if (!this.#placements().has(path)) return false
     this.#hasSdk ??= this.#live.some((one) => one.hasSession && this.#readsItself(one))

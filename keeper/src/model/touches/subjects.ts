@@ -34,7 +34,7 @@ export interface TouchView {
   roleFiles(): readonly string[]
 }
 
-/** Does a process get its file in another order or spelling? Without `file`, that has the format of its source. */
+/** True if a process gets its file in another order or spelling. Without `file`, the format is that of the source. */
 export type Respelling = (labels: Labels, file?: string) => boolean
 
 export interface ConfigChange {

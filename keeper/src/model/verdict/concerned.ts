@@ -55,7 +55,7 @@ export class Concerned {
     return this.#configs.some(({ audience, removed }) => removed || inAudience(audience, labels))
   }
 
-  /** The end of the instance's last process, if that came after it was sent the change. */
+  /** The end of the instance's last process, if that process ended after it was sent the change. */
   endWithIt(path: string, isRead: boolean): FinalStateRecord | undefined {
     const final = this.#finalOf(path)
     if (!final || this.#revision === 0 || final.modRevision <= this.#revision) return undefined

@@ -14,17 +14,17 @@ import type { ErrorDoubt } from '../records/verdict.js'
 
 /** The periods of one process, the oldest first. */
 export interface ProcessErrors {
-  /** Its minutes before the change began anywhere, and its last ones without it. */
+  /** Its periods before the change began anywhere, and its last periods without the change. */
   readonly first: readonly ErrorPeriod[]
   readonly without: readonly ErrorPeriod[]
-  /** Those since it is well with the change. Undefined if it is not. */
+  /** The periods since it became healthy with the change. Undefined if it is not healthy with it. */
   readonly changed: readonly ErrorPeriod[] | undefined
 }
 
 export interface ErrorTest extends ErrorDoubt {
   /**
-   * `raised`: that cannot be chance. `suspect`: it may be. `high`: many requests fail, and the rate without the change
-   * neither explains that nor blames the change.
+   * `raised`: the rise is statistically significant. `suspect`: the rise may be chance. `high`: many requests fail, and
+   * the rate without the change neither explains that nor blames the change.
    */
   readonly is: 'raised' | 'suspect' | 'high' | 'fine'
 }
@@ -38,7 +38,7 @@ const WORSE_FACTOR = 1.25
 /** Bounds of the G statistic. Chance exceeds them in about 1 of 30,000, 1 of 200 and 1 of 50 looks. */
 const G = { certain: 16, suspect: 6.6, differs: 4 } as const
 
-/** So many readings of `keeper.errors` in a row must be high, because a program's window repeats one failure. */
+/** This many readings of `keeper.errors` in a row must be high, because one failure shows in several readings. */
 const READINGS_MIN = 5
 
 /** The rate at which a process has the problem `errors`, as if from very many requests. */
@@ -74,7 +74,7 @@ const rules: Readonly<Record<ErrorReport['kind'], Rules>> = {
     usual: (periods) => sumOf(periods.slice(-1)),
     surprise: (a, b) => (b.all > 0 && rateOf(a) > rateOf(b) ? Infinity : 0),
     failuresMin: 0,
-    // Shares do not outlast an outage, so it is rarely known.
+    // Readings from before an outage are not kept, so the calm rate is rarely known.
     unknownCalm: sumOf([]),
   },
 }
@@ -151,7 +151,7 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
   const lists = processes.flatMap(({ changed }) => (changed ? [changed] : []))
   const changed = sumOf(lists.flat())
   const latest = latestOf(lists.flat(), nowMs)
-  // The whole window finds a small rise, and its end one that has begun late.
+  // The whole window detects a small rise. Its last periods detect a rise that began late.
   const ends = lists.map((periods) => periods.slice(-READINGS_MIN))
   const windows = (isAfterOutage ? [ends] : [lists, ends]).map((some) => sumOf(some.map(steady)))
   const exceeds = (reference: RequestCounts, test: typeof isHigher): boolean =>
@@ -160,14 +160,14 @@ export function testErrors(kind: ErrorReport['kind'], processes: readonly Proces
   if (!isBeforeOutage && exceeds(without, isHigher))
     return { is: 'raised', without, calm, changed: isHigher(changed, without) ? changed : latest }
   const isAbove: typeof isHigher = (a, b) => rateOf(a) > rateOf(b)
-  // From one half on, no change could double the rate.
+  // At a rate of 50 % or more, no change could double the rate.
   const isUsual = !isHigher(latest, usual) && !isHigher(usual, latest) && rateOf(latest) < 1 / FACTOR
-  // The failures of an outage excuse no rise above the usual rate.
+  // A high rate during an outage does not justify a rate above the usual one afterwards.
   const isHigh =
     exceeds(problemLevel, isAbove) || ((isBeforeOutage || isHigher(without, calm)) && exceeds(calm, isHigher))
   if (!isUsual && isHigh) return { is: 'high', without, calm, changed: latest }
   const mayBeHigh = !isUsual && latest.failed >= failuresMin && isAbove(latest, problemLevel)
-  // Too few requests clear no change of a role that was failing, unless they show that this has ended.
+  // If the role was failing before, a few requests clear the change only if they show that the failures have ended.
   const isUnproven =
     changed.all < limits.errorRequestsMin &&
     isHigher(without, problemLevel) &&

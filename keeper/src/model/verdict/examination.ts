@@ -43,14 +43,14 @@ const loadKinds: readonly ProblemKind[] = ['slow', 'memory']
 export interface RoleLook {
   readonly terms: Terms
   readonly sightings: readonly Sighting[]
-  /** The statuses of those that may not be fine. */
+  /** The statuses of the processes that may not be fine. */
   readonly statuses: ReadonlyMap<string, ProcessStatus>
-  /** Set if a process that the examination has not seen by itself was plainly well in this time. */
+  /** The time for which the processes without a row of their own have been healthy with the change. */
   readonly well?: Beginning['well']
 }
 
 type Given = Omit<Evidence, 'stepMs' | 'isRecovering' | 'errors' | 'doubtMs' | 'isOverdue'> & {
-  /** For how long it may be pending after the change last came to a further process. Undefined stops that clock. */
+  /** How long the verdict may stay pending after the change last reached a new process. Undefined stops that timer. */
   readonly deadlineMs: number | undefined
 }
 
@@ -65,7 +65,7 @@ export class Examination {
   #reach = { size: -1, at: 0 }
   #doubtAt: number | undefined
   #commonAt = Number.NEGATIVE_INFINITY
-  /** Until when most processes had not recovered. A later failure is a process's own. */
+  /** The last time at which most processes had not recovered. A later failure counts against the single process. */
   #unwellAt = Number.NEGATIVE_INFINITY
 
   /** `inherited` are the stored doubts of an earlier leader. */
@@ -74,8 +74,8 @@ export class Examination {
     this.#inherited = inherited
   }
 
-  /** Looks at these processes of a role, and returns what each says. */
-  hear(scene: Scene, role: string, { terms, sightings, statuses, well }: RoleLook): Witness[] {
+  /** Returns the evidence from each of these processes of a role. */
+  examine(scene: Scene, role: string, { terms, sightings, statuses, well }: RoleLook): Witness[] {
     const spec = scene.statuses.roleAt(role)
     const baselines = this.#baselines.get(role) ?? new Baselines()
     this.#baselines.set(role, baselines)
@@ -114,7 +114,7 @@ export class Examination {
     return { ...this.#inherited, ...Object.fromEntries(Array.from(this.#errors, ([role, { doubt }]) => [role, doubt])) }
   }
 
-  /** Drops what it knows of a process that is plainly well. */
+  /** Drops the memory of a process that needs no row of its own. */
   forget(path: string): void {
     this.#memories.delete(path)
   }
@@ -209,24 +209,24 @@ function tallyOf(all: readonly Witness[], role: string): Tally {
 
 const ranks: readonly ChangeVerdict['is'][] = ['bad', 'inconclusive', 'pending', 'good']
 
-const rankOf = ({ is, cause }: Told): number =>
+const rankOf = ({ is, cause }: VerdictView): number =>
   2 * ranks.indexOf(is) + Number(cause === 'watching' || cause === 'untried')
 
 /** The verdict on a change is the worst of those in its roles. */
-export const worseOf = <One extends Told>(a: One, b: One): One => (rankOf(b) < rankOf(a) ? b : a)
+export const worseOf = <One extends VerdictView>(a: One, b: One): One => (rankOf(b) < rankOf(a) ? b : a)
 
-/** A good step is not yet a good change. */
+/** Replaces the verdict `good` on one step, because later steps have yet to prove the change. */
 export const stepOver = { is: 'pending', cause: 'arriving' } as const
 
 /** A verdict as clients get it. `ChangeVerdict` in rollout.proto explains the fields. */
-export interface Told extends Pick<Judged, 'is' | 'cause' | 'reason' | 'role' | 'doubted'> {
+export interface VerdictView extends Pick<Judged, 'is' | 'cause' | 'reason' | 'role' | 'doubted'> {
   readonly tally?: Tally | undefined
   readonly revision?: number
   readonly fate?: 'may-go-back' | 'went-back' | 'stays' | 'is-undo'
   readonly watchLeftMs?: number
 }
 
-export const verdictOnWire = ({ is, cause, reason, role, tally, doubted = [], ...rest }: Told): WireVerdict => ({
+export const verdictOnWire = ({ is, cause, reason, role, tally, doubted = [], ...rest }: VerdictView): WireVerdict => ({
   revision: rest.revision ?? 0,
   fate: rest.fate ?? '',
   watchLeftMs: rest.watchLeftMs ?? 0,

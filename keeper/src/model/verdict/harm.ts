@@ -1,4 +1,4 @@
-/** Tells the problems that were open before a change from the harm that it does to processes which do not get it. */
+/** Separates the problems that were open before a change from its harm to processes that do not get it. */
 
 import { limits } from '../../base/limits.js'
 import type { StoreReader } from '../../store/types.js'
@@ -32,7 +32,7 @@ export function harmOf(all: readonly Bystander[]): Harm {
     return { fault: { cause: 'harm', role: roleOf(path), reason: `${instanceOf(path)} is ${kind}: ${reason}` } }
   }
   if (!all[0]) return {}
-  // It names nobody, because every reader of the change sees it.
+  // The reason names no process, because every reader of the change sees it.
   const what = all[0].kind === 'refused' ? 'the access file shuts out' : 'a rendered list leaves out'
   return { obstacle: { cause: 'harm', reason: `${what} a connected process`, isDoubt: true } }
 }
@@ -42,7 +42,7 @@ const readOpen = (store: StoreReader, ...kind: ProblemKind[]): ProblemRecord[] =
 
 const INTENT_ADVICE = 'to shut it out on purpose, name it in a line with `may: []`'
 
-/** Without the clients that a line with `may: []` names in full, because the change is meant to shut those out. */
+/** Omits the clients that a line with `may: []` names in full, because the change is meant to shut those out. */
 function readRefused(store: StoreReader): Bystander[] {
   const hash = readRecord(store, DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)?.record.variants[0]?.hash
   const lines = linesOf(store.blob(hash ?? ''))
@@ -72,7 +72,7 @@ export class OldProblems {
     this.#problems = readOpen(store).filter(({ sinceMs }) => sinceMs < changeMs)
   }
 
-  /** True if a crash at this time came with an earlier change that has gone back. Its last victims are seen late. */
+  /** True if a crash at this time belongs to an earlier change that was taken back. Its last crashes are seen late. */
   isOfTakenBack(crashMs: number): boolean {
     this.#takenBack ??= readRecords(this.#store, DEFAULT_NAMESPACE, 'verdict').flatMap(({ record }) =>
       record.end?.as === 'went-back' && record.end.wallMs < this.changeMs ? record : [],

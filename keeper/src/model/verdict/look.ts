@@ -18,7 +18,7 @@ import type { Look } from './memory.js'
 import type { Times } from './outcome.js'
 import type { ProcessFacts, Sighting } from './types.js'
 
-/** The fleet at one look. */
+/** The state of the fleet at one check. */
 export interface Scene {
   readonly store: StoreReader
   readonly moment: Moment
@@ -90,7 +90,7 @@ export function lookAt(scene: Scene, terms: LookTerms, sighting: Sighting, known
   }
 }
 
-/** A process that left during an outage was not heard. Its session ends soon after that. */
+/** A process that left during an outage of the keepers could not say goodbye. Its session expires soon after. */
 const hasEndedByOutage = (
   { endedWallMs }: FinalStateRecord,
   { reachedMs }: Sighting,
@@ -100,7 +100,7 @@ const hasEndedByOutage = (
   ledSinceMs - limits.quorumCheckMs <= endedWallMs &&
   endedWallMs <= ledSinceMs + limits.sessionTtlMs + limits.hungAfterMs
 
-/** A reader by HTTP has no age of proof. */
+/** An HTTP reader sends no heartbeats, so it always counts as just confirmed. */
 const provenAgoMsOf = (row: LiveRow | undefined): number =>
   row?.connected ? (row.provenAgoMs ?? 0) : Number.POSITIVE_INFINITY
 

@@ -1,4 +1,4 @@
-/** Remembers one process from look to look: how it was without the change, and what it has done since. */
+/** Remembers one process between checks: how it was without the change, and what it has done since. */
 
 import { limits } from '../../base/limits.js'
 import { currentRun, isSupervisor } from '../process.js'
@@ -9,10 +9,10 @@ import type { LiveRow } from '../status/row.js'
 import { isCrash, isLoss } from '../timeline/folding.js'
 import type { OldProblems } from './harm.js'
 import { isServing } from './outcome.js'
-import { type CrashHistory, isNewWay, pastOf } from './past.js'
+import { type CrashHistory, isNewKindOfExit, pastOf } from './past.js'
 import { hasChange, OVERDUE_MS, type ProcessFacts, runsNothing, type Sighting } from './types.js'
 
-/** One process at one look. */
+/** One process at one check. */
 export interface Look
   extends Sighting,
     Pick<
@@ -35,7 +35,7 @@ export interface Beginning {
   readonly wasSick: boolean
   readonly isNewcomer: boolean
   readonly faults: readonly ProblemKind[]
-  /** The time in which it was among the plainly well processes, by the monotonic clock. */
+  /** The time for which it was healthy and had no row of its own, by the monotonic clock. */
   readonly well: { readonly sinceAt: number; readonly untilAt: number } | undefined
 }
 
@@ -48,9 +48,9 @@ export class Memory {
   /** True if it was sick at its first look already. */
   #isChronic = false
   #isUnrecovered = false
-  /** How it was when the change could first reach it. */
+  /** Its crashes at the time when the change could first reach it. */
   #past: CrashHistory | undefined
-  /** Its first failure since then: `familiar` if its older sickness may explain it. */
+  /** Its first failure since then: `familiar` if a fault from before the change may explain it. */
   #relapse: 'none' | 'familiar' | 'new' = 'none'
   /** The time of the last recorded failure that came before the change. */
   #excusedUntilMs = 0
@@ -75,21 +75,21 @@ export class Memory {
 
   constructor({ wasSick, isNewcomer, faults, well }: Beginning) {
     this.#wasSick = wasSick
-    // The last proof of a plainly well process may be that old.
+    // A process without a row of its own may have sent its last heartbeat `OVERDUE_MS` ago.
     this.#provenMs = well ? Math.max(0, well.untilAt - well.sinceAt - OVERDUE_MS) : 0
     this.#wellAt = well?.sinceAt
     this.#isNewcomer = isNewcomer
     this.oldFaults = new Set(faults)
   }
 
-  /** Forgets the failures so far, if it had the change when their other cause was last seen. */
+  /** Forgets the failures so far, if the process already had the change when their other cause was last seen. */
   forgive(causeAt: number): void {
     if ((this.#changedAt ?? causeAt) > causeAt) return
     this.#exits = 0
     this.#lapses = 0
   }
 
-  /** A sickness that it has shared with the others does not excuse its failure with the change, and does not prove it. */
+  /** After a shared outage, the process no longer counts as sick, and a continuing failure is inconclusive. */
   forgetSickness(): void {
     if (this.#isChronic) return
     this.#isUnrecovered ||= this.#wasSick
@@ -116,7 +116,7 @@ export class Memory {
     const hasExited = this.#countFailures(look, isChanged, now)
     const isOld = ({ kind }: Fault): boolean => this.oldFaults.has(kind) || (kind === 'job-failed' && isOldRun(look))
     const harm = isChanged ? look.harms.find((one) => !isOld(one)) : undefined
-    this.#time(look, harm, hasExited, now)
+    this.#updateTimers(look, harm, hasExited, now)
     this.#isUnrecovered &&= this.#troubledAt !== undefined
     this.#last = look
     return {
@@ -139,33 +139,33 @@ export class Memory {
       wellMs: now - (this.#wellAt ?? now),
       unappliedMs: now - (row?.silentMs ?? 0) - (this.#owingAt ?? now),
       hasMissedBefore: this.oldFaults.has('unmet'),
-      // A keeper of 0.14.0 has only the newest share. That holds a step, and takes nothing back.
+      // A keeper of 0.14.0 reports only the newest error rate. That can hold a step, but takes nothing back.
       errorReport:
         row?.errorReport ??
         (row?.errors === undefined ? undefined : { kind: 'shares', periods: [[0, 0, row.errors, 1]] }),
     }
   }
 
-  /** A standby does not fail again, so no other cause clears it, and the records say it after an election. */
+  /** A standby cannot fail again, so its last failure keeps counting. A new leader reads it from the records. */
   #failureWithChange(look: Look): string | undefined {
     if (this.#exits + this.#lapses > 0 && this.#lastTrouble) return this.#lastTrouble
     const last = !this.#wasSick && hasChange(look) ? recordedFailures(look).at(-1) : undefined
     return last && last.wallMs >= look.reachedMs && last.wallMs > this.#excusedUntilMs ? last.reason : undefined
   }
 
-  /** Its last look without the change decides. Until then, it counts as it was when the change began. */
+  /** The last check without the change decides whether it was sick. Until then, its state at the publish counts. */
   #recallSickness(look: Look, isArriving: boolean): void {
     const { health, process, demoted, reachedMs } = look
     const last = this.#last
     const wasDemoted = !!demoted && demoted.sinceWallMs < reachedMs
     if (!last || isArriving) {
       const wasSeenSick = last ? this.#troubledAt !== undefined : this.#wasSick
-      // A failure since the publish may come from the change, or a common cause. The rollout names those that were sick at their step.
+      // A failure since the publish may come from the change or a common cause. A rollout records the sick processes at each step.
       const recorded = !last && process.placement ? { ...look, reachedMs: look.old.changeMs } : look
       this.#wasSick = wasSeenSick || wasDemoted || wasSickByRecords(recorded)
     }
     if (!last) this.#isChronic = this.#wasSick
-    // A start that began without the change fails without it. An SDK's `start` may have read it since.
+    // The change is not to blame for a start that began without it. But an SDK's `start` may have read it since.
     const start = currentRun(process)?.generation ?? look.session
     if (health.state === 'healthy') this.#oldStart = undefined
     else if (health.state === 'starting' && health.sinceMs < reachedMs) this.#oldStart = start
@@ -173,7 +173,7 @@ export class Memory {
     if (isLate && start !== undefined && start === this.#oldStart) this.#wasSick = true
   }
 
-  /** A process that was up, and then crashes as it never did before, gives evidence like one that was well. */
+  /** A process that was up, and then crashes in a new way, counts as having been healthy before the change. */
   #noteRelapse(look: Look, past: CrashHistory): void {
     if (this.#relapse !== 'none') return
     const { health, process, reachedMs } = look
@@ -182,14 +182,14 @@ export class Memory {
     // `crashing` outlasts its last exit, so it is no sign of a new failure.
     const isFailing = health.state === 'unhealthy' && health.cause !== 'crashing'
     if (!exit && !(isFailing && past.wasUp)) return
-    this.#relapse = exit && isNewWay(exit, past) ? 'new' : 'familiar'
+    this.#relapse = exit && isNewKindOfExit(exit, past) ? 'new' : 'familiar'
     if (this.#relapse !== 'new' || !past.wasUp || !this.#wasSick) return
     this.#wasSick = false
     this.#isChronic = false
     this.#troubledAt = undefined
   }
 
-  #time(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
+  #updateTimers(look: Look, harm: Fault | undefined, hasExited: boolean, now: number): void {
     const { health, presence, process, row } = look
     const isFailing =
       presence === 'here'
@@ -210,8 +210,9 @@ export class Memory {
       this.#provenMs = Math.max(this.#provenMs, now - look.provenAgoMs - this.#wellAt)
     }
     // The time for an ack counts from the first sign of life, because a process that was cut off has not seen the change.
-    const isHeard = (row?.silentMs ?? Number.POSITIVE_INFINITY) <= OVERDUE_MS
-    this.#owingAt = hasChange(look) && look.delivery?.state === 'due' && isHeard ? (this.#owingAt ?? now) : undefined
+    const isReporting = (row?.silentMs ?? Number.POSITIVE_INFINITY) <= OVERDUE_MS
+    this.#owingAt =
+      hasChange(look) && look.delivery?.state === 'due' && isReporting ? (this.#owingAt ?? now) : undefined
   }
 
   /** Returns true if the process has exited since the last look. */
@@ -229,7 +230,7 @@ export class Memory {
     const isOldAttempt = this.#wasSick && run && run.sinceWallMs - (exit?.ageMs ?? 0) < look.reachedMs
     const counted = isChanged && !isOldAttempt && (run || !last || hasChange(last)) ? exits : 0
     this.#exits += counted
-    // The take-back has cured it, so the next change still has the mistake.
+    // A change that was taken back caused the earlier failure, so this change has the same mistake.
     const sickSinceMs = process.placement?.unhealthySinceMs ?? run?.failingSinceWallMs ?? 0
     if (counted > 0 && this.#wasSick && look.old.isOfTakenBack(sickSinceMs)) this.#wasSick = false
     if (
@@ -244,7 +245,7 @@ export class Memory {
     return exits > 0
   }
 
-  /** A session that ran out is an exit only when another process follows. */
+  /** An expired session counts as an exit only when another process follows it. */
   #newEnds({ final, process: { live }, reachedMs }: Look): number {
     const incarnation = final?.identity.incarnation
     if (!final || incarnation === this.#ended) return 0
@@ -280,7 +281,7 @@ const lastAcksOf = ({ presence, final, reachedMs }: Look): string[] | undefined 
     ? Object.values(final.applied).map(({ state }) => state)
     : undefined
 
-/** The exits that an agent has reported since the last look. At the first, those of a failure since the change. */
+/** The exits that an agent has reported since the last check. At the first check, the exits since the change. */
 function newExits({ process, health, reachedMs }: Look, last: Look | undefined): number {
   const run = currentRun(process)
   if (!run) return 0
@@ -298,7 +299,7 @@ function wasSickByRecords({ process, health, presence, final, reachedMs, old }: 
   if (endedMs < reachedMs && reachedMs - endedMs < limits.verdictCrashedMs && !old.isOfTakenBack(endedMs)) return true
   const { isVictim, ranMs } = pastOf(process, health, reachedMs)
   if (isVictim) return false
-  // A placement keeps the sickness of the generation before, also after a cure. A program that has run for long has its own health.
+  // A placement keeps `unhealthySinceMs` from the previous generation, even after a recovery. So a long-running program is judged by its own health.
   const mayBeUncured = health.state !== 'healthy' && ranMs < limits.verdictCrashedMs
   if (placement?.unhealthySinceMs !== undefined && (placement.wallMs >= reachedMs || mayBeUncured))
     return placement.unhealthySinceMs < reachedMs

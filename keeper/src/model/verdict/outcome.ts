@@ -1,4 +1,4 @@
-/** What came of a change for one process. Pure. */
+/** Decides what the state of one process shows about a change. Pure. */
 
 import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf } from '../process.js'
@@ -42,7 +42,7 @@ export function witnessOf(facts: ProcessFacts, times: Times): Witness {
   if (wasSick && isUncured(facts, times)) return as('sick')
   // It has lost its slot by its failure, so no restart tries the change again.
   if (isBenched) return as('due', { cause: 'lone-failure', reason: `it stands by after a failure: ${facts.benchedBy}` })
-  // Its recovery on another host says nothing about the change on the first, which may be in another zone.
+  // A recovery on another host does not clear the change, because the first host may be in another zone.
   const { hosts = [], wallMs: movedMs = 0 } = facts.process.placement?.failedOn ?? {}
   if (!wasSick && movedMs > facts.reachedMs && times.watchMs > 0)
     return as('due', { cause: 'lone-failure', reason: `it has moved, because it kept failing on ${hosts.at(-1)}` })
@@ -65,7 +65,7 @@ export const isServing = (facts: Pick<ProcessFacts, 'health' | 'arrival' | 'keys
 export const clearsChange = ({ wasSick, hasRelapsed, hasMissedBefore, says }: Witness): boolean =>
   (wasSick && !hasRelapsed) || (hasMissedBefore && says === 'well')
 
-/** A process that was sick fails every reload whose result is checked by its health. That is no refusal. */
+/** A sick process fails every reload that is checked by its health. Such a failure is not a refusal. */
 function refusalOf(facts: ProcessFacts): string | undefined {
   const { delivery, keys, wasSick, health, provenAgoMs, changedMs } = facts
   // Health lags behind the first missed probe, so it counts only after a good one with the change.
@@ -86,7 +86,7 @@ const mayBeScript = ({ final, reachedMs }: ProcessFacts): boolean => (final?.inU
 /** How a process fails with the change, once that is certain. */
 function failureOf(facts: ProcessFacts, { watchMs, startMs, failingStartMs = startMs }: Times): string | undefined {
   const { presence, exits, lapses, lastTrouble, troubledMs = 0 } = facts
-  // A process that drains by itself, as before its next exit, is not excused.
+  // Only a stop by an operator or an agent is ignored. A process that drains by itself may be about to exit again.
   if (!hasChange(facts) || (presence === 'idle' && (facts.process.stopped || facts.process.placement))) return undefined
   const because = lastTrouble && `: ${lastTrouble}`
   if (facts.wellMs < Math.max(watchMs, limits.rolloutRecoveryMs)) {
@@ -119,7 +119,7 @@ function healthFailure({ health, troubledMs = 0 }: ProcessFacts, startMs: number
   return cause === 'late' || troubledMs >= limits.rolloutAlikeMs ? reason : undefined
 }
 
-/** True if a process that was sick has had its chance with the change, and has not been well for a watch since. */
+/** True if a sick process has tried the change, and has not stayed healthy for a whole watch since. */
 function isUncured(facts: ProcessFacts, { watchMs }: Times): boolean {
   const { health, process, exits, lapses, changedMs } = facts
   if (!hasChange(facts)) return false

@@ -1,4 +1,4 @@
-/** Tells from the records how a process was when a change came, though it may have exited since. Pure. */
+/** Reads from the records how a process was when a change came, even if it has exited since. Pure. */
 
 import { type Health, isCrashLoop } from '../health.js'
 import { type Process, probeFaultOf } from '../process.js'
@@ -12,7 +12,7 @@ export interface CrashHistory {
   readonly wasUp: boolean
   /** For how long its program had run by then, whatever its health. 0 if that is not known. */
   readonly ranMs: number
-  /** True if it had exited before, but was in no crash loop, and has crashed since. Its health then dates from the old exit. */
+  /** True if it exited before the change, without a crash loop, and has crashed since. Its health dates from the old exit. */
   readonly isVictim: boolean
   /** The exits that its agent has reported, before the change and since. The oldest first. */
   readonly before: readonly Exit[]
@@ -48,7 +48,7 @@ function exitsOf(run: RunRecord | undefined): Exit[] {
   return run.exits.map((exit) => ({ ...exit, wallMs: exit.wallMs - aheadMs }))
 }
 
-/** How long the process that ended so had run at `atMs`. 0 if it began later, or was ended for its ill health. */
+/** How long the exited process had run at `atMs`. 0 if it began later, or was stopped for being unhealthy. */
 function ageAt(exit: Exit | undefined, atMs: number): number {
   const { kind } = causeOf(exit)
   if (!exit || kind === 'late' || kind === 'unhealthy') return 0
@@ -56,7 +56,7 @@ function ageAt(exit: Exit | undefined, atMs: number): number {
 }
 
 /** True if it crashed before the change, but never like this. */
-export const isNewWay = (exit: Exit, { before }: CrashHistory): boolean =>
+export const isNewKindOfExit = (exit: Exit, { before }: CrashHistory): boolean =>
   before.length > 0 && !before.some((old) => wayOf(old) === wayOf(exit))
 
 function wayOf(exit: Exit): string {

@@ -9,7 +9,7 @@ import { hasChange, MANY, type VerdictFinding, type Witness } from './types.js'
 
 export interface ErrorEvidence extends ErrorTest {
   readonly role: string
-  /** Why the change is bad, and else why it is not good yet. */
+  /** `fault` says why the change is bad. `lack` says why it is not good yet. */
   readonly fault?: VerdictFinding | undefined
   readonly lack?: VerdictFinding | undefined
   /** For people; undefined for `keeper.errors`, which has no counts. */
@@ -23,7 +23,7 @@ interface Known extends ProcessErrors {
   readonly sinceMs: number | undefined
 }
 
-/** One is left out as a possible burst. */
+/** Two periods are needed, because the worst one is left out as a possible burst. */
 const PERIODS_MIN = 2
 
 export class RoleErrors {
@@ -64,7 +64,7 @@ export class RoleErrors {
       const isWell = one.says === 'well' && !one.isStandby && !excused.has(instance)
       const sinceMs = isWell ? (known?.sinceMs ?? nowMs) : undefined
       const earlier = isChanged && known ? [] : periods.filter(({ toMs }) => !isChanged || toMs <= one.reachedMs)
-      // The errors of a change that has gone back would excuse the next one with the same mistake.
+      // Skip the errors of a change that was taken back, or they would hide the same mistake in the next change.
       const without = earlier.filter(({ toMs, failed }) => failed === 0 || !this.#isOfTakenBack(toMs))
       this.#known.set(path, {
         instance,
@@ -119,13 +119,13 @@ export class RoleErrors {
     }
   }
 
-  /** Only requests end a doubt, so a pause of the traffic does not. */
+  /** A doubt ends only after enough new requests, so a pause in the traffic does not end it. */
   #test(kind: ErrorReport['kind'], all: readonly Known[], nowMs: number): ErrorTest {
     const own = testErrors(kind, all, nowMs)
     const inherited = own.is === 'fine' && own.without.all === 0 ? this.#inherited : undefined
     const test: ErrorTest =
       inherited && isHigher(own.changed, inherited.calm) ? { ...inherited, is: 'high', changed: own.changed } : own
-    // A remembered rise blames nobody, because its process may have been left out since.
+    // A remembered rise does not blame the change, because an operator may have skipped its process since.
     const is = test.is === 'raised' ? 'high' : test.is
     if (kind === 'counts' && is !== 'fine') this.#doubt = { test: { ...test, is }, atMs: nowMs }
     else if (this.#doubt) {

@@ -8,8 +8,8 @@ import { metricsOf } from './outcome.js'
 
 export interface Settled {
   /**
-   * `healthy`: only the ledger stands between it and the goal. `unproven`: its metrics are awaited. `failing`: it is
-   * not well, and the verdict is awaited. `broken`: it is not well, and no verdict clears the change of that.
+   * `healthy`: it counts once the ledger has its ack. `unproven`: its metrics are awaited. `failing`: it is not
+   * well, and the verdict is pending. `broken`: it is not well, and the verdict has not cleared the change.
    */
   readonly is: 'healthy' | 'coming' | 'unproven' | 'failing' | 'broken' | 'skipped'
   /** As in `UnsettledProcess`. */
@@ -22,8 +22,8 @@ export interface Settled {
 }
 
 /**
- * What the verdict says of a process's faults. `open`: nothing yet. `failing`: it has failed with the change, even if it
- * looks well. `sick`: they are older than the change. `gone`: its end says nothing. `blamed`: the verdict is not good.
+ * What the verdict says of a process's faults. `open`: nothing yet. `failing`: it has failed with the change, even if
+ * it looks well. `sick`: they predate the change. `gone`: it ended for another reason. `blamed`: the verdict is not good.
  */
 export type FaultStanding = 'open' | 'failing' | 'sick' | 'gone' | 'blamed'
 
@@ -38,12 +38,7 @@ interface Circumstances {
   readonly hasLists: boolean
 }
 
-interface Fault {
-  readonly state: string
-  readonly reason: string
-}
-
-function faultOf(sight: Sight): Fault | undefined {
+function faultOf(sight: Sight): Pick<Settled, 'state' | 'reason'> | undefined {
   const { health, presence, keys, harms, delivery, process, expected } = sight
   if (keys?.fault) return { state: 'rejected', reason: keys.fault }
   const hasEnded = presence === 'crashed' || (presence === 'silent' && !process.placement && !process.live)

@@ -43,21 +43,21 @@ export function writeWatch(writes: Writes, record: Omit<VerdictRecord, 'v'>): vo
   writes.put(recordKey(DEFAULT_NAMESPACE, 'verdict', ''), 'verdict', { v: 1, ...record }, true)
 }
 
-export type VerdictNews = Pick<VerdictRecord, 'result' | 'end' | 'errorDoubts'>
+export type VerdictUpdate = Pick<VerdictRecord, 'result' | 'end' | 'errorDoubts'>
 
 /** Adds to the record, provided that it is unchanged. */
-export function writeVerdict(writes: Writes, watched: Watched, news: VerdictNews): void {
+export function writeVerdict(writes: Writes, watched: Watched, update: VerdictUpdate): void {
   const key = recordKey(DEFAULT_NAMESPACE, 'verdict', revisionSuffix(watched.revision))
   writes.expect(key, watched)
-  writes.put(key, 'verdict', { ...watched.record, ...news })
-  const { result } = news
+  writes.put(key, 'verdict', { ...watched.record, ...update })
+  const { result } = update
   // An operator's undo has its own entry.
   if (!result || result.is === 'good' || result.cause === 'went-back' || result.is === watched.record.result?.is) return
   const { is, role, reason, wallMs } = result
   const { subject } = watched.record
   const text =
     subject.kind === 'change'
-      ? `r${watched.revision} is ${is}${role && ` for ${role}`}, and ${news.end ? 'goes back' : 'stays'}`
+      ? `r${watched.revision} is ${is}${role && ` for ${role}`}, and ${update.end ? 'goes back' : 'stays'}`
       : `the ${subject.kind} of ${subject.target} is ${is}`
   const about = role === '' ? {} : { about: role, names: [role] }
   writes.addToTimeline(DEFAULT_NAMESPACE, wallMs, { kind: 'verdict', code: is, text, reason, ...about })

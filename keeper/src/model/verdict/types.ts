@@ -3,7 +3,7 @@ import type { ErrorReport } from '../error-periods.js'
 import type { Health } from '../health.js'
 import { isSupervisor, type Process } from '../process.js'
 import type { FinalStateRecord } from '../records/process.js'
-import type { Cause } from '../records/verdict.js'
+import type { Cause, WatchedAction } from '../records/verdict.js'
 import type { Baseline, ExpectedMetric } from '../status/expect.js'
 import type { Fault } from '../status/fault.js'
 import type { Delivery } from '../status/row.js'
@@ -16,7 +16,7 @@ export interface Wait {
   /** True if time alone will not end the wait. */
   readonly isBlocked?: boolean
   /** True if the process still runs a change that was taken back. */
-  readonly isWayBack?: boolean
+  readonly runsRevertedChange?: boolean
   /** The drained host that the process cannot leave. */
   readonly stuckOn?: string | undefined
   /** Why no host can run the instance's new program. */
@@ -34,7 +34,7 @@ export interface Sighting {
   /** True if the change concerns it, whichever values it is sent. */
   readonly isConcerned: boolean
   readonly wait?: Wait | undefined
-  /** How many processes it stands for, all plainly well and with the same values. Default: 1. */
+  /** How many healthy processes with the same values this entry stands for. Default: 1. */
   readonly count?: number | undefined
 }
 
@@ -54,13 +54,13 @@ export interface ProcessFacts extends Sighting {
   readonly presence: 'here' | 'idle' | 'left' | 'crashed' | 'silent'
   readonly isStandby: boolean
   readonly wasSick: boolean
-  /** True if it was up when the change came and has failed since, or crashes in a new way. No older sickness clears that. */
+  /** True if it was up when the change came and has failed since, or crashes in a new way. Older faults do not explain that. */
   readonly hasRelapsed: boolean
-  /** True if it fell ill with the others, without the change, and has not been well since. Its failure is only a doubt. */
+  /** True if it has been unhealthy since a shared outage that began without the change. Its failure is inconclusive. */
   readonly isUnrecovered: boolean
   /** True once the change was sent to it. */
   readonly wasSent: boolean
-  /** True if its last word is that it has begun to apply the change. */
+  /** True if its last report says that it has begun to apply the change. */
   readonly isApplying: boolean
   /** True if it has joined after the change began. No step waits for its watch. */
   readonly isNewcomer: boolean
@@ -92,7 +92,7 @@ export interface ProcessFacts extends Sighting {
 /** After this time a probe or heartbeat is missing. */
 export const OVERDUE_MS = 1.5 * limits.heartbeatIntervalMs
 
-/** One failure beside this many well processes is doubtful. */
+/** A single failure among at least this many well processes is inconclusive. */
 export const MANY = 4
 
 export const sizeOf = (some: readonly Pick<Sighting, 'count'>[]): number =>
@@ -116,7 +116,7 @@ export interface VerdictFinding {
   readonly isDoubt?: boolean | undefined
   /** The role of the processes that `reason` names. */
   readonly role?: string
-  /** The instances that cause the doubt, or the one that tries the change next. */
+  /** `doubted` lists the instances that cause the doubt. `canary` is the instance that tries the change next. */
   readonly doubted?: readonly string[] | undefined
   readonly canary?: string
 }
@@ -125,16 +125,20 @@ export interface ChangeVerdict extends VerdictFinding {
   readonly is: 'pending' | 'good' | 'bad' | 'inconclusive'
 }
 
-/** What one process says about a change. */
+/** The evidence on a change from one process. */
 export interface Witness extends ProcessFacts {
   readonly instance: string
   /** Its machine. It is set only while some process of the role has vanished. */
   readonly host?: string | undefined
   /**
-   * `without`: it runs without the change. `due`: it may still speak. `well`: it is healthy with the change.
-   * `against`: it was healthy, and fails with it. `sick`: it was sick, and still is. `nothing`: it is not there.
+   * `without`: it runs without the change. `due`: its result is still open. `well`: it is healthy with the change.
+   * `against`: it was healthy, and fails with it. `sick`: it was unhealthy, and still is. `nothing`: it is absent.
    */
   readonly says: 'without' | 'due' | 'well' | 'against' | 'sick' | 'nothing'
   /** Why it is against the change, or what it still lacks. */
   readonly finding?: VerdictFinding | undefined
 }
+
+/** True once the leader has begun to restart the process, or has taken it from the drained host. */
+export const hasObeyed = ({ kind, target }: WatchedAction, { placement }: Pick<Process, 'placement'>): boolean =>
+  kind === 'drain' ? placement?.host !== target : placement?.restart === undefined && !placement?.leaving

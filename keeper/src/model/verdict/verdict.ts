@@ -26,7 +26,7 @@ export interface Evidence {
   /** The current step from 1, and its age. A change without steps has no `step`. */
   readonly step?: number | undefined
   readonly stepMs: number
-  /** What speaks against the change, and what holds it up, outside the role's processes. */
+  /** Findings from outside the role's processes: a `fault` makes the change bad, and an `obstacle` delays it. */
   readonly fault?: VerdictFinding | undefined
   readonly obstacle?: VerdictFinding | undefined
   /** True shortly after an outage of the keepers or a common failure, while processes recover. */
@@ -43,15 +43,15 @@ export interface Evidence {
 
 type Witnesses = readonly Witness[]
 
-/** Several failures are doubtful if they are below this share of the well processes. */
+/** Several failures are inconclusive if they are below this share of the well processes. */
 const LONE_SHARE = 1 / 20
-/** It is doubtful if this share of a role has vanished within its watch. */
+/** The change halts if this share of a role has vanished within its watch. */
 const VANISHED_SHARE = 1 / 10
 
 export function verdictOf(evidence: Evidence): ChangeVerdict {
   const { witnesses: all, obstacle, isPromoted } = evidence
   const common = commonFailure(all)
-  const bad = evidence.fault ?? guiltOf(evidence, common !== undefined || evidence.isRecovering)
+  const bad = evidence.fault ?? findFault(evidence, common !== undefined || evidence.isRecovering)
   if (bad) return { is: 'bad', ...bad }
   const doubt = isPromoted ? undefined : (common ?? doubtOf(evidence))
   const lack = obstacle ?? doubt ?? awaited(saying(all, 'due')) ?? (isPromoted ? undefined : lackOfProof(evidence))
@@ -121,7 +121,7 @@ export function areMostWell(all: Witnesses): boolean {
 }
 
 /** Why the change is bad. With `isExcused`, failures have another cause. */
-function guiltOf(evidence: Evidence, isExcused: boolean): VerdictFinding | undefined {
+function findFault(evidence: Evidence, isExcused: boolean): VerdictFinding | undefined {
   const { witnesses: all, step = 0, watchMs } = evidence
   const against = saying(all, 'against')
   const certain = against.find(({ finding }) => finding?.cause !== 'failed')
@@ -129,9 +129,9 @@ function guiltOf(evidence: Evidence, isExcused: boolean): VerdictFinding | undef
   const raised = evidence.errors.find(({ fault }) => fault)?.fault
   if (raised) return raised
   if (isExcused) return undefined
-  const confirmed = against.find((one) => !one.isUnrecovered && areControlsHeard(all, one))
+  const confirmed = against.find((one) => !one.isUnrecovered && haveControlsReported(all, one))
   if (confirmed && !isLone(evidence)) return quoted(confirmed)
-  // Canaries that vanish in turn, and a fault that most processes show once, are no chance either.
+  // It is not chance if canaries vanish one after the other, or if most processes show a fault once.
   const gone = vanishedOf(evidence)
   if (
     step > 1 &&
@@ -150,7 +150,7 @@ function guiltOf(evidence: Evidence, isExcused: boolean): VerdictFinding | undef
 }
 
 /** Probes take longer to fail than a start does. So most controls must have passed one since this process failed. */
-function areControlsHeard(all: Witnesses, { troubledMs }: Witness): boolean {
+function haveControlsReported(all: Witnesses, { troubledMs }: Witness): boolean {
   if (troubledMs === undefined || troubledMs > limits.verdictControlsMs) return true
   const controls = controlsOf(all)
   return sizeOf(controls.filter((one) => !isTroubled(one) && one.provenAgoMs <= troubledMs)) >= sizeOf(controls) / 2
@@ -165,16 +165,16 @@ function isLone({ witnesses: all, step }: Evidence): boolean {
 }
 
 /**
- * The processes without an agent that fell silent within their watch. Those of a lost host are left out: none of its
- * processes is heard, and one of them fell silent with the others though it had no reason.
+ * The processes without an agent that fell silent within their watch, except those of a lost host. A host counts as lost
+ * if none of its processes is healthy, and one that is not suspect fell silent at the same time.
  */
 function vanishedOf({ witnesses, watchMs }: Evidence): Witness[] {
   if (!witnesses.some(hasVanished)) return []
   const isSuspect = (one: Witness): boolean => one.wasSent && !one.wasSick && one.provenMs < Math.max(1, watchMs)
   return [...groupBy(witnesses, (one) => one.host).values()].flatMap((some) => {
-    const isHeard = some.some(({ presence, health }) => presence === 'here' && health.state === 'healthy')
+    const isHostUp = some.some(({ presence, health }) => presence === 'here' && health.state === 'healthy')
     const silent = some.filter(hasVanished)
-    const others = isHeard ? [] : silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
+    const others = isHostUp ? [] : silent.filter((one) => !isSuspect(one)).slice(0, limits.problemProcessesMax)
     return silent.filter((one) => isSuspect(one) && !others.some((other) => beganTogether(one, other)))
   })
 }
@@ -192,7 +192,7 @@ function doubtOf(evidence: Evidence): VerdictFinding | undefined {
   const gone = vanishedOf(evidence).filter(({ final }) => !isSupervisor(final?.identity))
   const goneMin = Math.max(1, Math.floor(sizeOf(all) * VANISHED_SHARE))
   const isSuspicious = gone.length >= goneMin || gone.some(({ isApplying }) => isApplying)
-  // A rollout without a well process asks one more canary.
+  // A rollout without a well process tries one more canary instead.
   if (isSuspicious && (step === undefined || all.some(isFor) || (isRecovering && gone.length > 1)))
     return doubt('vanished', `${namesOf(gone)} fell silent with the change`, gone)
   const against = all.filter(({ says, finding }) => says === 'against' || finding?.cause === 'lone-failure')
@@ -218,14 +218,14 @@ export function goodMsOf({ witnesses, stepMs }: Evidence): number {
 function lackOfProof(evidence: Evidence): VerdictFinding | undefined {
   const { witnesses: all, watchMs, step } = evidence
   const well = all.filter(isFor)
-  // No later step is waiting for its turn.
+  // A change without steps has no next canary, so it need not wait for the end of the watch.
   const lack = well.length === 0 && step === undefined ? withoutEvidence(evidence) : undefined
   if (lack) return lack
   const doubtful =
     awaited(well.filter(({ finding }) => finding)) ?? evidence.errors.find(({ lack }) => lack)?.lack ?? unobserved(well)
   const overMs = goodMsOf(evidence) - watchMs
   if (doubtful || overMs < 0) return doubtful ?? { cause: 'watching', reason: '' }
-  // The next step must know whether its processes were healthy, and one that has missed a probe will soon show it.
+  // The next step must know whether its processes were healthy. So wait for a process that has missed a probe.
   const isUnclear = ({ isReached, health, provenAgoMs }: Witness): boolean =>
     !isReached &&
     health.state === 'healthy' &&
@@ -237,7 +237,7 @@ function lackOfProof(evidence: Evidence): VerdictFinding | undefined {
   return well.length > 0 ? undefined : withoutEvidence(evidence)
 }
 
-/** One process without requests holds nothing up, but some process must have served one with the change. */
+/** A single process without requests delays nothing, but at least one must have served a request with the change. */
 function unobserved(well: Witnesses): VerdictFinding | undefined {
   const measured = well.filter(({ expected }) => expected.length > 0).map(idleMetricsOf)
   const idle = measured[0]?.find((metric) => measured.every((some) => some.includes(metric)))
@@ -250,18 +250,18 @@ function unobserved(well: Witnesses): VerdictFinding | undefined {
   }
 }
 
-/** No process is well with the change. Names the next to try it, which is never the last healthy one. */
+/** For a change with which no process is well. Names the next canary, which is never the last healthy process. */
 function withoutEvidence(evidence: Evidence): VerdictFinding | undefined {
   const { witnesses: all, step, stepMs, watchMs } = evidence
   const waiting = all.filter(({ isReached, presence }) => !isReached && presence === 'here')
   const sick = saying(all, 'sick')
   const healthy = waiting.filter((one) => !isTroubled(one) && !one.isStandby)
-  // If most have fallen ill since, they get time to recover, because their failure with the change would go unseen.
+  // If most have become unhealthy since, they get time to recover. Otherwise a failure with the change would go unseen.
   const steady = waiting.filter((one) => one.wasSick || !isTroubled(one))
   const fit = steady.length >= waiting.length / 2 || stepMs > watchMs + limits.rolloutRecoveryMs ? waiting : steady
   const blind = fit.find((one) => one !== healthy[0])
   const next = healthy.length > 1 || !sick[0] ? (healthy[0] ?? fit[0]) : blind
-  // A program may end in order because of the change. A smaller `count` is another matter.
+  // A clean exit may be caused by the change. But a deployed instance leaves only because `count` was lowered.
   const left = all.filter(
     (one) =>
       one.presence === 'left' &&
@@ -283,8 +283,8 @@ function withoutEvidence(evidence: Evidence): VerdictFinding | undefined {
     return { cause: 'common-failure', reason: `${namesOf(waiting)} fell ill without the change`, isDoubt: true }
   if (step && all.every(({ presence }) => presence === 'left'))
     return { cause: 'no-evidence', reason: 'no process is left to try it', isDoubt: true }
-  const mute = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
-  if (!mute[0]) return idleOf(all)
+  const unproven = sick[0] ? sick : all.filter((one) => one.isConcerned && one.presence === 'silent')
+  if (!unproven[0]) return idleOf(all)
   const how = sick[0]
     ? `${sick[1] ? 'are' : 'is'} as unhealthy with the change as before: ${troubleOf(sick[0])}`
     : 'cannot be heard'
@@ -292,10 +292,10 @@ function withoutEvidence(evidence: Evidence): VerdictFinding | undefined {
   const gone = sick[0] ? vanishedOf(evidence) : []
   return {
     cause: 'no-evidence',
-    reason: `${gone[0] ? `${namesOf(gone)} fell silent with the change · ` : ''}${namesOf(mute)} ${how} · ${rest}`,
+    reason: `${gone[0] ? `${namesOf(gone)} fell silent with the change · ` : ''}${namesOf(unproven)} ${how} · ${rest}`,
     isDoubt: true,
-    doubted: instancesOf([...gone, ...mute]),
-    ...about(mute),
+    doubted: instancesOf([...gone, ...unproven]),
+    ...about(unproven),
   }
 }
 

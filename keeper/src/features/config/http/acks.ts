@@ -45,12 +45,7 @@ function readAck(given: unknown): HttpAck {
   if (typeof reason !== 'string') throw invalid('reason: expected a string')
   if (typeof as !== 'string') throw invalid('as: expected "cluster=…,role=…,instance=…"')
   const reader = { namespace: readNamespace(namespace), name, labels: namedLabels(as) }
-  const report = {
-    revision: revision as number,
-    state: state as ReaderReport['state'],
-    reason,
-  }
-  return { reader, report }
+  return { reader, report: { revision: revision as number, state: state as ReaderReport['state'], reason } }
 }
 
 function namedLabels(as: string): Readonly<Record<string, string>> {

@@ -112,7 +112,7 @@ export class ConfigsHttp implements Route {
     const first = current()
     const isChanged = changeTestFor(question, tags, this.#context)
     // A client that names its process gets a ledger row. `after` or its ETag tells which revision it has.
-    // Without one it gets the row with its answer, so that a refused request leaves none.
+    // Without either, the row is added with the answer, so that a refused request leaves no row.
     const holding = question.after ?? revisionOfTag(tags[0])
     if (reader && !('error' in first) && (holding > 0 || !isChanged(first))) push.readers.onRequest(reader, holding)
     const seen = isChanged(first)
@@ -197,9 +197,9 @@ function changeTestFor(
     if ('error' in lookup || isFromBeforeRestore) return true
     if (tags.includes(lookup.etag) || tags.includes('*')) return false
     if (after === undefined || lookup.revision > after) return true
-    // After a restore or a rollback the keepers reuse revision numbers. The ETag of `after` then has another hash,
+    // A restore or a rollback reuses revision numbers. One sign is that the ETag of `after` has another hash.
     if (tags.some((tag) => revisionOfTag(tag) === after) && lookup.revision === after) return true
-    // or `after` is the revision of no publish.
+    // The other sign is that `after` is not the revision of a publish.
     return lookup.revision < after && (storeEpoch > 1 || !isPublish(after))
   }
 }

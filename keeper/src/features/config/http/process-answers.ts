@@ -1,4 +1,4 @@
-/** The rules for a reader that names its process: it gets no placeholder as text unless it asks for that. */
+/** The rules for a reader that names its process. It gets a placeholder as text only if it asks for that. */
 
 import type { IncomingMessage } from 'node:http'
 import { exactJson } from '@keeper/proto/wire'

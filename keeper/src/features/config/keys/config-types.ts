@@ -17,14 +17,14 @@ interface Field {
   /** The key that people would write. */
   readonly name: string
   readonly shape: Shape
-  /** True for a second way to other fields, such as an embedded struct by its name. */
+  /** True for a field that is only another path to other fields, such as an embedded struct by its name. */
   readonly isSpare: boolean
 }
 
 const shapeOf = (kind: Shape['kind'], isInferred = false): Shape => ({ kind, isInferred, fields: [], byKey: new Map() })
 const whole = shapeOf('TYPE_KIND_WHOLE')
 
-/** Links the nodes of a type, and returns its root. What this keeper does not understand takes every key. */
+/** Links the nodes of a type, and returns its root. A node that this keeper does not understand accepts every key. */
 function linked({ nodes }: ConfigType__Output): Shape {
   const shapes = nodes.map(({ kind, inferred }) => shapeOf(kind, inferred))
   for (const [at, shape] of shapes.entries()) {
@@ -39,7 +39,7 @@ function linked({ nodes }: ConfigType__Output): Shape {
   return shapes[0] ?? whole
 }
 
-/** True if one of the shapes takes all that lies below it. */
+/** True if one of the shapes accepts every key below it. */
 export const takesAll = (shapes: readonly Shape[]): boolean =>
   shapes.some(({ kind, element }) => kind !== 'TYPE_KIND_STRUCT' && !element)
 

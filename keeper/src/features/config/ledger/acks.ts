@@ -11,16 +11,12 @@ type PushAck = Pick<ReportedVersion, 'revision' | 'state' | 'reason' | 'atUnixMs
 
 export type OnRefused = (subscription: Subscription) => void
 
-function callIfRefused(subscription: Subscription | undefined, onRefused: OnRefused): void {
-  if (subscription && isRefusal(subscription.state)) onRefused(subscription)
-}
-
 /**
  * Records one ack. Two pushes may have the same revision, one after hello and one after a later subscription. Processes
  * ack in order, so the ack is for the oldest unacknowledged push. Returns false if there is none: the push was never
  * sent, is acknowledged already, or was superseded.
  */
-function applyAck(outbox: Outbox, ack: PushAck, onRefused: OnRefused = () => {}): boolean {
+function applyAck(outbox: Outbox, ack: PushAck, onRefused: OnRefused): boolean {
   if (ack.state === State.unknown) return false
   const push = oldestWaiting(outbox, ack.revision, ack.state)
   if (push === 0) return false
@@ -93,7 +89,10 @@ export function applyAckBatch(
       ? ack.configs.filter((held) => applyConfigReport(outbox, held, isAnswer, pushAck, reasonBytesMax))
       : []
     // If the process refused the whole push, applyAck has already called `onRefused`.
-    if (!isRefusal(pushAck.state)) for (const { name } of named) callIfRefused(outbox.find(name), onRefused)
+    for (const { name } of isRefusal(pushAck.state) ? [] : named) {
+      const subscription = outbox.find(name)
+      if (subscription && isRefusal(subscription.state)) onRefused(subscription)
+    }
     if (!isAnswer && named.length === 0) ignored++
   }
   return ignored

@@ -1,4 +1,4 @@
-/** A member's part of a wait. It answers when its pushes are through, and gives no row for a process that is done. */
+/** A member's part of a wait. It answers when its pushes are acknowledged, and sends no row for a process that is done. */
 
 import { ChangeFlag } from '../../../base/change-flag.js'
 import { getOrInsert } from '../../../base/maps.js'
@@ -43,7 +43,7 @@ const subscriptionsOf = ({ ledger }: Parts, { namespace, names }: WaitQuery): Su
 const isOpen = (row: Subscription): boolean =>
   row.outbox.session.connected && (row.state === State.sent || row.state === State.received || row.outbox.isDue(row))
 
-/** Resolves when the member should answer. Each ack costs it one step, however many processes there are. */
+/** Resolves when the member should answer. Each ack costs constant time, however many processes there are. */
 export async function untilThrough(parts: Parts, query: WaitQuery): Promise<void> {
   const { member, clock, ledger } = parts
   const over = new AbortController()

@@ -2,6 +2,7 @@
 
 import type { CancelTimer, Clock } from '../../../base/clock.js'
 import type { LedgerChange } from '../../../session/types.js'
+import type { Ledger } from './ledger.js'
 
 /** The version that the caller knows, and the configs that it watches (all, if absent). */
 export interface ChangePoll {
@@ -14,15 +15,11 @@ interface PendingPoll {
   answer(): void
 }
 
-interface ChangeSource {
-  listen(listener: (change: LedgerChange) => void): () => void
-}
-
 /** Keep listening for this many poll periods after a poll, so that no change between two polls is missed. */
 const STICKY_POLLS = 3
 
 export class ChangePolls {
-  readonly #ledger: ChangeSource
+  readonly #ledger: Pick<Ledger, 'listen'>
   readonly #clock: Clock
   readonly #pollMs: number
   readonly #pending = new Set<PendingPoll>()
@@ -30,7 +27,7 @@ export class ChangePolls {
   #stop: (() => void) | undefined
   #cancelIdle: CancelTimer = () => {}
 
-  constructor(ledger: ChangeSource, clock: Clock, pollMs: number) {
+  constructor(ledger: Pick<Ledger, 'listen'>, clock: Clock, pollMs: number) {
     this.#ledger = ledger
     this.#clock = clock
     this.#pollMs = pollMs

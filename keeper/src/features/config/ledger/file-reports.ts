@@ -20,20 +20,10 @@ import type { PushParts } from '../push/parts.js'
 
 function rowOf(row: Subscription): FileRow {
   const { interest, hash, revision, runHash, runRevision, reason, taken, restartFor, earlierFailure } = row
-  // A push and its receipt look the same, which saves a write.
+  // `sent` is stored as `received`, which saves one write.
   const state = stateNames[row.state === State.sent ? State.received : row.state] ?? 'unknown'
-  return {
-    name: interest.name,
-    hash,
-    revision,
-    runHash,
-    runRevision,
-    state,
-    reason,
-    ...(taken && { taken }),
-    restartFor,
-    ...(earlierFailure && { earlierFailure }),
-  }
+  const always = { name: interest.name, hash, revision, runHash, runRevision, state, reason, restartFor }
+  return { ...always, ...(taken && { taken }), ...(earlierFailure && { earlierFailure }) }
 }
 
 export class FileReports implements Controller {
@@ -92,10 +82,8 @@ export class FileReports implements Controller {
     if (rows.length === 0 && outbox.files.length === 0) return
     const render = readRecord(store, namespace, 'placement', session.path)?.record.program.render ?? {}
     const rendered = new Set(Object.keys(render).map((what) => what.split('#')[0]))
-    this.#replace(
-      outbox,
-      rows.filter(({ name }) => rendered.has(name)),
-    )
+    const shown = rows.filter(({ name }) => rendered.has(name))
+    this.#replace(outbox, shown)
     this.#onShown(session)
   }
 

@@ -5,6 +5,7 @@
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { Shares } from '../../../base/shares.js'
 import { desiredConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
@@ -69,9 +70,8 @@ export class HttpReaders {
   opened(namespace: string, name: string): Pick<Interest<Subscriber>, 'groupFor' | 'secrets'> {
     const revision = this.#options.store.revision('system')
     if (revision !== this.#opened.revision) this.#opened = { revision, configs: new Map() }
-    const values = this.#opened.configs.get(configKey(namespace, name)) ?? new Interest(this.#options, namespace, name)
-    this.#opened.configs.set(configKey(namespace, name), values)
-    return values
+    const make = () => new Interest<Subscriber>(this.#options, namespace, name)
+    return getOrInsert(this.#opened.configs, configKey(namespace, name), make)
   }
 
   /**
@@ -185,8 +185,7 @@ export class HttpReaders {
   #set(reader: HttpReader, report: ReaderReport): void {
     const { clock, changed } = this.#options
     const key = configKey(reader.namespace, reader.name)
-    const rows = this.#rows.get(key) ?? new Map<string, Row>()
-    this.#rows.set(key, rows)
+    const rows = getOrInsert(this.#rows, key, () => new Map<string, Row>())
     const process = processKey(reader.labels)
     const free = rows.get(process)?.free ?? this.#shares.add(reader.labels.cluster ?? '')
     const { labels, secrets } = reader

@@ -1,4 +1,4 @@
-/** What an approval covers, and what it does beyond letting a change set through. */
+/** Decides what an approval covers, and applies its `--stop`. */
 
 import { createHash } from 'node:crypto'
 import { limits } from '../../../base/limits.js'
@@ -17,7 +17,7 @@ export const decisionFor = ({ author, reason, stop }: DecisionRequest, wallMs: n
   ...(stop && { stops: true }),
 })
 
-/** Equal at all sites for the same files, whatever their keepers' labels make of them. */
+/** A digest of the files alone. It is equal at all sites, even if their labels compile the files differently. */
 export function filesDigestOf(source: string, configs: readonly Pick<CompiledConfig, 'files'>[]): string {
   const files = configs.flatMap(({ files }) => files.map(({ path, hash }) => `${hash} ${path}`)).sort()
   return createHash('sha256')
@@ -25,7 +25,7 @@ export function filesDigestOf(source: string, configs: readonly Pick<CompiledCon
     .digest('hex')
 }
 
-/** The approval that was given for this change before it came. It ends no wait for a rollout or a hold. */
+/** The approval that was given before this change arrived. It does not end a wait for a rollout or a hold. */
 export function approvedAhead(
   view: PublishView,
   { guards, drafts }: ChangeSetPlan,

@@ -21,7 +21,7 @@ type Correction = 'corrected' | 'uncorrected' | 'unaffected'
  *   other value counts as a correction, unless that is `isRelapse` or `isBlindRetry`.
  */
 export function correctedOf(view: PublishView, folder: Folder, held: readonly string[]): string[] {
-  /** By the revision of a change set, because all its configs would ask. */
+  /** Cached by the revision of a change set, because each of its configs needs the same answer. */
   const earlierCorrections = new Map<number, boolean>()
   const wasCorrectedAt = (revision: number): boolean =>
     getOrInsert(earlierCorrections, revision, () => hasReleasedCorrection(view, folder, revision))
@@ -53,7 +53,7 @@ export function correctedOf(view: PublishView, folder: Folder, held: readonly st
   return held.filter((name) => going.has(name) && !staying.has(name))
 }
 
-/** True if the files keep every value that went back, and the processes have not recovered. They could not fail again. */
+/** True if the files keep every reverted value while the processes are still unhealthy, so a retry would prove nothing. */
 function isBlindRetry(view: PublishView, folder: Folder, name: string, past: readonly PastRevision[]): boolean {
   const [mistake, back] = [past[0]?.entry.config, past.at(-1)]
   const watched = back && view.watched(back.revision)
@@ -61,7 +61,7 @@ function isBlindRetry(view: PublishView, folder: Folder, name: string, past: rea
   return folder.judgeValues(name, back.entry.config, mistake, mistake).every(({ fate }) => fate === 'kept')
 }
 
-/** True if two take-backs came close together. Files that change all the time would bring the mistake back for ever. */
+/** True if two take-backs came close together. Otherwise frequent edits would bring the mistake back again and again. */
 function isRelapse(view: PublishView, name: string): boolean {
   const heldMs = view.hold(name)?.record.wallMs ?? 0
   // The newest revision is the take-back that holds it.
@@ -108,7 +108,7 @@ function correctionOf(folder: Folder, name: string, past: readonly PastRevision[
   // A config that went back only for a value that it refers to has no edit of its own files.
   const edits = ofFiles.length > 0 ? ofFiles : editsOf(folder, name, past, 'judgeValues')
   if (edits.length === 0) return 'unaffected'
-  // Another value corrects a mistake. But it would replace the value of an edit, which its author may not know of.
+  // Any other value corrects a mistake. But it must not replace an edit, because the files' author may not know of that.
   const isEdited = past.at(-1)?.entry.action === 'edit'
   const isCorrected = edits.every(({ fate }) => fate === 'kept' || (fate === 'overwritten' && !isEdited))
   return isCorrected ? 'corrected' : 'uncorrected'

@@ -2,8 +2,9 @@ import type { CompiledConfig } from '../../../compiler/types.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { decodeRole, roleOfFile } from '../../../model/role.js'
 import type { ConfigDraft } from '../../../model/rollout/staging.js'
+import { noTouches } from '../../../model/touches.js'
 import { contentOf } from '../records/digest.js'
-import type { PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { carryRevisions } from './variants.js'
 
 /** Returns the draft of a compiled config, or none if it equals the live config. */
@@ -56,4 +57,17 @@ export function removedRecord({ blob }: PublishView, record: ConfigRecord, chang
     ...(slots && { slots }),
     changeSet,
   }
+}
+
+export const noChange: ChangeSetPlan = {
+  puts: [],
+  deletes: [],
+  compares: [],
+  deltas: [],
+  touches: noTouches,
+  drafts: [],
+  held: [],
+  guards: [],
+  blobsNeeded: [],
+  problems: [],
 }

@@ -24,7 +24,7 @@ export interface FoundChangeSet extends KnownChangeSet {
 
 export const namesOf = ({ names, removed }: ChangeSetRecord): string[] => [...names, ...removed]
 
-/** Files that revert a change undo it too, but are a change of their own. */
+/** True for an undo command. A publish of files that revert a change also has `undoes`, but is a change of its own. */
 export const isUndo = (record: ChangeSetRecord): boolean => record.undoes !== undefined && !isFromFiles(record)
 
 /**
@@ -52,11 +52,8 @@ export function findChangeSet(view: ChangeHistory, which: string): FoundChangeSe
   const some = known.slice(0, 5).map(({ record, modRevision }) => `${record.id} (r${modRevision}, ${record.action})`)
   if (found.length > 1) throw invalidArgument(`${which} matches several change sets: give more of the id`)
   const hint = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
-  throw new KeeperError(
-    'E_NOT_FOUND',
-    `no change set ${which}, and none that touched a config, role or secret of this name${hint}`,
-    { changeSet: which },
-  )
+  const message = `no change set ${which}, and none that touched a config, role or secret of this name${hint}`
+  throw new KeeperError('E_NOT_FOUND', message, { changeSet: which })
 }
 
 /** The newest change set of a config, role or secret, also if it is an undo. */
@@ -76,7 +73,7 @@ export function knownChangeSets(view: ChangeHistory): FoundChangeSet[] {
   return withUndos([...newest, ...older]).map((known) => ({ ...known, isByName: false }))
 }
 
-/** Says of each change set what later ones have taken back. The newest must come first. */
+/** Adds to each change set what later ones have undone. The newest must come first. */
 export function withUndos(changeSets: readonly Stored<ChangeSetRecord>[]): KnownChangeSet[] {
   /** Ids, and the revisions that undone change sets have adopted. */
   const undone = new Set<string | number>()
@@ -125,7 +122,7 @@ function matcherOf(view: ChangeHistory, which: string): Matcher {
 
 function newestNotUndone(known: readonly FoundChangeSet[], name: string, matches: Matcher): FoundChangeSet {
   const byRevision = new Map(known.map((one) => [one.modRevision, one]))
-  // The undo of a rerun alone would keep the secret's value.
+  // A repeated rotation selects the first one, because undoing only the repeat would keep the secret's value.
   const firsts = known.map((one) => byRevision.get(one.record.secret?.repeats ?? one.modRevision) ?? one)
   const found = firsts.find(({ record, open, isUndone }) => !isUndone && !isUndo(record) && matches(record, open))
   if (found) return found

@@ -22,7 +22,7 @@ import type { PublishView } from '../types.js'
 export interface PastRevision {
   readonly revision: number
   readonly entry: HistoryRecord
-  /** True if the files of a source had this content: they published it, or took it up from an intervention. */
+  /** True if the files of a source had this content: they published it, or copied it from an intervention. */
   readonly wasInFiles: boolean
   /** The publish whose files had it, if the source still remembers that. */
   readonly tree: PublishedTree | undefined

@@ -70,14 +70,10 @@ export function listGuards(view: PublishView, { drafts, blobs }: Pick<StagedChan
   if (ending.length === 0) return []
   const records = [...view.configs(), ...drafts].map(({ record }) => [record.name, record] as const)
   return [...new Map(records).values()].flatMap(({ name, variants }) =>
-    ending
-      .filter((role) => variants.some(({ hash }) => listsRole(blob(hash), role)))
-      .map(
-        (role): Guard => ({
-          kind: 'empties',
-          message: `${name} still lists ${role}, and calls no instance of it once that stops`,
-        }),
-      ),
+    ending.flatMap((role): Guard[] => {
+      const message = `${name} still lists ${role}, and calls no instance of it once that stops`
+      return variants.some(({ hash }) => listsRole(blob(hash), role)) ? [{ kind: 'empties', message }] : []
+    }),
   )
 }
 
@@ -85,11 +81,9 @@ const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
   JSON.stringify(a.audience) === JSON.stringify(b.audience)
 
 function emptied(drafts: readonly ConfigDraft[]): Guard[] {
-  const names = drafts.filter(({ record, before }) => isEmpty(record) && !isEmpty(before?.record)).map(nameOf)
+  const names = drafts.flatMap(({ record, before }) => (isEmpty(record) && !isEmpty(before?.record) ? record.name : []))
   return names.length > 0 ? [{ kind: 'empties', message: `leaves nothing in ${briefList(names)}` }] : []
 }
-
-const nameOf = ({ record }: ConfigDraft): string => record.name
 
 /** True if the record is missing or has a variant without content. False for a removed config. */
 const isEmpty = (record: ConfigRecord | undefined): boolean =>

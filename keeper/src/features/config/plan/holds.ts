@@ -46,7 +46,7 @@ export function holdsOf(
   })
   const corrected = correctedOf(view, folder, endable)
   const isAgreeing = new Set(agreeing)
-  // A checkout from before a pushed mistake corrects nothing, whatever else it changes.
+  // A checkout from before a pushed mistake does not count as its correction, whatever else it changes.
   const isFromBefore = ({ tree, edits }: LostEdits): boolean =>
     !tree.git?.isUnpushed && edits.every(({ fate }) => fate === 'taken-back')
   const ending = [...new Set([...agreeing, ...corrected])]
@@ -61,10 +61,8 @@ export function holdsOf(
   for (const name of staying.filter((one) => view.hold(one)?.record.action !== 'undo'))
     for (const dependent of withDependents([name], [...folder.configs.values()]))
       if (!holdOf.has(dependent) && !release.includes(dependent) && isIntervened(dependent)) holdOf.set(dependent, name)
-  const advice = uncorrectedText(
-    folder,
-    staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit'),
-  )
+  const undone = staying.filter((name) => mayPublish(name) && view.hold(name)?.record.action !== 'edit')
+  const advice = uncorrectedText(folder, undone)
   const toCommit = staying
     .filter((name) => mayRead(name) && !isAgreeing.has(name))
     .slice(0, limits.uncorrectedNamesMax)

@@ -10,13 +10,14 @@ import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { deployGuards, rolloutConflicts } from '../../../model/rollout/staging.js'
 import { writeGoingBack, writeLastStep } from '../../../model/rollout/writes.js'
 import { prefixOf } from '../../../model/sources.js'
-import { noTouches, touchesOf } from '../../../model/touches.js'
+import { touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHolds } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
+import { noChange } from './drafts.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 import { writeChangeWatch, writeWentBack } from './watch.js'
@@ -152,16 +153,5 @@ export function planLastStep(view: PublishView, id: string, by: Decision): Chang
   const configs = writeLastStep(writes, view, id, by).record.names.flatMap((name) => view.config(name) ?? [])
   const drafts = configs.map((before) => ({ record: before.record, before }))
   const { puts, deletes, compares } = writes
-  return {
-    puts,
-    deletes,
-    compares,
-    deltas: [],
-    touches: noTouches,
-    drafts,
-    held: [],
-    guards: [],
-    blobsNeeded: [],
-    problems: [],
-  }
+  return { ...noChange, puts, deletes, compares, drafts }
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the configs that waves leave out because of a hold. The held site cannot try them as the other sites would get
- * them, so no site gets them.
+ * Finds the configs that waves leave out because of a hold. The site with the hold cannot try them in the form that the
+ * other sites would get, so no site gets them.
  */
 
 import { allowed } from '../../../model/audience.js'
@@ -31,7 +31,7 @@ const sharesRole = (a: Selector, b: Selector): boolean =>
 
 /**
  * Returns the `held` configs, all else that their roles get, and the configs that other sites have named in `elsewhere`.
- * If a change of one of these stays out, so do the configs that refer to it and the role files of its readers.
+ * If one of these has changed, the configs that refer to it and the role files of its readers are left out too.
  */
 export function leftOutOf(
   view: PublishView,
@@ -53,10 +53,10 @@ export function leftOutOf(
   }
   const named = new Set(elsewhere)
   const given = names.filter((name) => named.has(plainName(name)))
-  // A change of a role would wait for its rollout, as for a hold.
+  // A running rollout delays the other changes of its role, just as a hold does.
   const rolling = new Set(view.rollouts().flatMap(({ record }) => (record.ended ? [] : record.names)))
   const direct = [...held, ...given, ...besides([...held, ...given.filter((name) => rolling.has(name))], names)]
-  // The configs that held settings have changed are held themselves.
+  // Held settings need no expansion, because the configs that they changed are held themselves.
   const changing = direct.filter((name) => differs(name) && plainName(name) !== SETTINGS_CONFIG)
   const referring = [...withDependents(changing, [...folder.configs.values()])]
   const roleFiles = names.filter((name) => roleOfFile(name) !== undefined)

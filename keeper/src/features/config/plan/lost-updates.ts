@@ -1,7 +1,7 @@
 /**
  * Finds the publishes of a source that a folder would take back, although its git history does not contain them. The
- * keeper has the published files, and the client has the history. So the keeper asks where the client's list of commits
- * proves too little, and the client sends the folder again with its answer.
+ * keeper has the published files, and the client has the history. If the client's list of commits does not settle it,
+ * the keeper asks the client, which sends the folder again with its answer.
  */
 
 import { briefList } from '../../../base/brief-list.js'
@@ -60,7 +60,7 @@ export class LostUpdates {
   /** The live changes of these configs that the folder lacks and has not seen. */
   #lostIn(names: readonly string[]): LostEdits[] {
     const { trees } = this.#folder
-    // A publish passed this check itself. So its commit also vouches for the publishes before it.
+    // Each publish passed this check too. So a checkout with its commit has also seen the publishes before it.
     const vouching = trees.findIndex((tree) => this.#isAncestor(tree))
     const unseen = new Set(trees.slice(0, vouching < 0 ? undefined : vouching).filter((tree) => !this.#hasSeen(tree)))
     if (unseen.size === 0) return []
@@ -74,8 +74,8 @@ export class LostUpdates {
   }
 
   /**
-   * The loss of the newest publish of a config, even if an undo has taken it back. A folder from before that publish
-   * says what is live, but must not end the hold: the repository still has the mistake.
+   * The lost edits of a config's newest publish, even if that was undone. A folder from before that publish matches the
+   * live value, but must not end the hold, because the repository still has the mistake.
    */
   ofNewest(name: string): LostEdits[] {
     const line = this.#lineOf(name)
@@ -85,8 +85,8 @@ export class LostUpdates {
   }
 
   /**
-   * Leaves out the edits that only end an unseen experiment: a value was published and reverted, and the folder has a
-   * third one. A squash leaves no trace of either. `base` is the revision before the unseen ones.
+   * Omits the edits of an unseen experiment: a value was published and reverted, and the folder has a third value. A
+   * squashed commit has no trace of either edit. `base` is the revision before the unseen ones.
    */
   #lasting(name: string, losses: readonly LostEdits[], base: PastRevision | undefined): LostEdits[] {
     const live = this.#view.config(name)?.record
@@ -126,7 +126,7 @@ export class LostUpdates {
   }
 }
 
-/** E_STALE_SOURCE for a client that has not been asked yet. It is to look for `losses` in its history. */
+/** E_STALE_SOURCE that asks the client to look for `losses` in its history. */
 export class UnseenQuestion extends KeeperError {
   readonly losses: readonly LostEdits[]
 

@@ -54,12 +54,8 @@ export function withOperatingKeys(
   if (added) {
     const overlays = [...old.overlays, { file: added, when: {} }]
     const files = [...old.files, ...live.files.filter(({ path }) => path === added)]
-    return {
-      ...old,
-      overlays,
-      files,
-      variants: variants.map((one) => ({ ...one, overlays: [...one.overlays, old.overlays.length] })),
-    }
+    const withAdded = variants.map((one) => ({ ...one, overlays: [...one.overlays, old.overlays.length] }))
+    return { ...old, overlays, files, variants: withAdded }
   }
   const target = inForce(old).findLast((path) => edited.includes(path)) ?? old.files[0]?.path
   const files = old.files.map((file) => {

@@ -8,14 +8,14 @@ import { decodeText, encodeText } from '../../../base/codec.js'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { hasRoom } from '../../../base/shares.js'
-import type { CompiledConfig, CompileOutput } from '../../../compiler/types.js'
+import type { CompiledConfig } from '../../../compiler/types.js'
 import type { Stored } from '../../../model/read.js'
 import { isBy } from '../../../model/records/access.js'
-import type { ConfigRecord, Decision, Guard, PendingRecord } from '../../../model/records/config.js'
+import type { Authored, ConfigRecord, Decision, Guard, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isWaveId } from '../../../model/waves.js'
-import { Writes } from '../../../model/writes.js'
+import { unchanged, Writes } from '../../../model/writes.js'
 import type { Compare } from '../../../store/types.js'
 import { blobsOf } from '../records/digest.js'
 import { compareHashes } from '../records/writes.js'
@@ -102,17 +102,12 @@ const describeGuards = (guards: readonly Guard[]): string =>
   `${guards.every(({ behind }) => behind) ? '' : 'waits for approval: '}${guards.map(({ message }) => message).join('; ')}`
 
 export const parkedError = (id: string, guards: readonly Guard[]): KeeperError =>
-  new KeeperError('E_PARKED', `${id} ${describeGuards(guards)}`, {
-    id,
-    guards: guards.map((one) => one.kind),
-  })
+  new KeeperError('E_PARKED', `${id} ${describeGuards(guards)}`, { id, guards: guards.map((one) => one.kind) })
 
 function declined({ id, rejected }: PendingRecord): KeeperError {
   const why = rejected?.reason && !quotesProcess({ reason: rejected.reason }) ? `: ${rejected.reason}` : ''
-  return new KeeperError('E_DECLINED', `${rejected?.author} rejected ${id}${why}`, {
-    id,
-    author: rejected?.author ?? '',
-  })
+  const author = rejected?.author ?? ''
+  return new KeeperError('E_DECLINED', `${author} rejected ${id}${why}`, { id, author })
 }
 
 function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOptions): PendingRecord {
@@ -140,7 +135,7 @@ function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOpt
     ...(neverGoesBack && { neverGoesBack }),
     ...(watchMs !== undefined && { watchMs }),
     ...(leftOut && { leftOut }),
-    // Nobody can ask the client again when the change set is published.
+    // `seen` is always set, because the client cannot be asked when the change set is published later.
     ...(checkout && { checkout: { seen: [], ...checkout } }),
     ...(spreadMs > 0 && { spreadMs }),
     ...(secrets.length > 0 && { secrets: [...new Set(secrets)].sort() }),
@@ -179,13 +174,6 @@ export function parkedConfigs(view: Pick<PublishView, 'blob'>, record: PendingRe
   if (!bytes) throw new KeeperError('E_NOT_FOUND', `what ${record.id} would publish is gone`, { id: record.id })
   return JSON.parse(decodeText(bytes)) as readonly CompiledConfig[]
 }
-
-const parkedOutput = (view: PublishView, record: PendingRecord): CompileOutput => ({
-  configs: parkedConfigs(view, record),
-  blobs: new Map(),
-  diagnostics: [],
-  ok: true,
-})
 
 /**
  * Plans the approval of a parked change set. Throws E_PENDING_STALE if it is too old or its configs have changed since
@@ -251,7 +239,10 @@ function lacksSecret({ id }: PendingRecord, { message, details }: KeeperError): 
 
 function planContent(view: PublishView, record: PendingRecord, options: PublishOptions): ChangeSetPlan {
   const { intervention } = record
-  if (!intervention) return planChangeSet(view, parkedOutput(view, record), view.source(record.source), options)
+  if (!intervention) {
+    const output = { configs: parkedConfigs(view, record), blobs: new Map(), diagnostics: [], ok: true }
+    return planChangeSet(view, output, view.source(record.source), options)
+  }
   const content = parkedConfigs(view, record) as readonly ConfigRecord[]
   return planIntervention(view, withStops(draftsOf(view, content, record.id), options.approved), intervention, options)
 }
@@ -262,22 +253,9 @@ const optionsOf = (record: PendingRecord): PublishOptions => {
   const { checkout, changes, leftOut, skipsSteps, neverGoesBack, watchMs } = record
   const folder = { gitCommit, place, ...(checkout && { checkout }) }
   const holds = { release, restorable: changes.map(({ name }) => name), ...(leftOut && { leftOut }) }
-  return {
-    source,
-    author,
-    reason,
-    action,
-    takeover,
-    changeSet: id,
-    wallMs,
-    spreadMs,
-    wasParked: true,
-    skipsSteps,
-    neverGoesBack,
-    watchMs,
-    ...folder,
-    ...holds,
-  }
+  const delivery = { spreadMs, skipsSteps, neverGoesBack, watchMs }
+  const by = { source, author, reason, action, wallMs }
+  return { ...by, ...folder, ...holds, ...delivery, takeover, changeSet: id, wasParked: true }
 }
 
 const movedSince = (view: PublishView, record: PendingRecord, plan: ChangeSetPlan): string[] => [
@@ -297,8 +275,8 @@ export function moved({ changes }: PendingRecord, plan: ChangeSetPlan): string[]
 
 /** A compare that the record is unchanged, so that only one of two concurrent decisions succeeds. */
 function stillParked(view: PublishView, { id }: PendingRecord): Compare {
-  const operand = view.pending().find(({ record }) => record.id === id)?.modRevision ?? 0
-  return { target: 'modRevision', key: recordKey(view.namespace, 'pending', id), comparison: 'equal', operand }
+  const stored = view.pending().find(({ record }) => record.id === id)
+  return unchanged(recordKey(view.namespace, 'pending', id), stored)
 }
 
 /**
@@ -308,7 +286,7 @@ function stillParked(view: PublishView, { id }: PendingRecord): Compare {
 export function planRejection(
   view: PublishView,
   id: string,
-  { author, reason, wallMs }: { author: string; reason: string; wallMs: number },
+  { author, reason, wallMs }: Authored,
 ): { readonly writes: Writes; readonly record: PendingRecord } {
   const stored = findPending(view, id)
   if (stored.record.rejected) throw declined(stored.record)

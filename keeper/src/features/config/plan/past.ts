@@ -2,7 +2,7 @@
 
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import type { Stored } from '../../../model/read.js'
-import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../model/records/config.js'
+import type { ChangeSetRecord, PendingRecord } from '../../../model/records/config.js'
 import { noTouches } from '../../../model/touches.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigDelta, PublishView } from '../types.js'
@@ -17,13 +17,13 @@ export function deltaAt(
 ): ConfigDelta | undefined {
   const after = historyAt(store, namespace, name, revision)
   if (!after) return undefined
-  const earlier = historyRevisions(store, namespace, name).findLast((one) => one < revision)
-  const before = earlier === undefined ? undefined : historyAt(store, namespace, name, earlier)
-  return deltaOf(storedOf(before, earlier), after.config, noTouches, { fresh: new Map(), stored: store })
+  const earlier = historyRevisions(store, namespace, name).findLast((one) => one < revision) ?? 0
+  const record = historyAt(store, namespace, name, earlier)?.config
+  return deltaOf(record && { record, modRevision: earlier }, after.config, noTouches, {
+    fresh: new Map(),
+    stored: store,
+  })
 }
-
-const storedOf = (record: HistoryRecord | undefined, modRevision = 0) =>
-  record && { record: record.config, modRevision }
 
 /** What a change set changed, as far as the history reaches. */
 export const deltasOf = (

@@ -7,22 +7,28 @@ import { recordKey, recordRange, type TimelineEntry } from '../../../model/recor
 import { decodeRole, roleOfFile } from '../../../model/role.js'
 import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
-import type { ConfigDraft, StagedChange, Staging } from '../../../model/rollout/staging.js'
-import { planStaging } from '../../../model/rollout/staging.js'
+import { type ConfigDraft, planStaging, type StagedChange, type Staging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
 import { plainName } from '../../../model/sources.js'
-import { noTouches, touchesOf } from '../../../model/touches.js'
+import { touchesOf } from '../../../model/touches.js'
 import { Writes } from '../../../model/writes.js'
 import { blobsOf } from '../records/digest.js'
-import { asPushed, type OtherOwner, ownerProblems, sourceRecord, withoutPrefixes } from '../records/owners.js'
+import {
+  asPushed,
+  foreignRemovals,
+  type OtherOwner,
+  ownerProblems,
+  sourceRecord,
+  withoutPrefixes,
+} from '../records/owners.js'
 import { BULK_CONFIGS, holdEntries, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { approvedAhead, withStops } from './approval.js'
 import { deltaOf } from './deltas.js'
+import { noChange } from './drafts.js'
 import { clusterFileGuards, guardsOf, listGuards, noAffectedLimit } from './guards.js'
 import { type Proposal, propose } from './proposal.js'
 import { runOnceGuards } from './slot-notes.js'
-import { foreignRemovals } from './unnamed-source.js'
 import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
 import {
   narrowed,
@@ -67,11 +73,8 @@ function planFiles(
   // An older leader would ignore the key, and call a failing release done.
   if (view.hasOlderKeepers && proposal.drafts.some(countsErrors))
     return refused(new KeeperError('E_UNSUPPORTED', '`errors` needs all keepers upgraded: see `keeper member list`'))
-  const foreign = foreignRemovals(
-    source?.record,
-    output.configs.map(({ name }) => name),
-    options,
-  )
+  const names = output.configs.map(({ name }) => name)
+  const foreign = foreignRemovals(source?.record, names, options)
   const problems = [...ownerProblems(proposal.otherOwners, source, options), ...proposal.stale, ...foreign]
   if (problems.length > 0) return refused(...problems)
   const drafts = markOperating(view, { drafts: withStops(proposal.drafts, options.approved), blobs: output.blobs })
@@ -100,7 +103,7 @@ function planProposal(
 ): ChangeSetPlan {
   const { drafts, blobs } = proposal
   const change = { ...proposal, touches: touchesOf(view, { drafts, blobs }) }
-  // Steps and guards are for what goes forward, as if the changes that give way had ended.
+  // Steps and guards apply only to the new changes, as if the reverted ones had already ended.
   const back = new Set(ways.flatMap((way) => way.drafts))
   const rest = drafts.filter((draft) => !back.has(draft))
   const forward =
@@ -140,17 +143,16 @@ function guardsFor(
   options: PublishOptions,
 ): Guard[] {
   const { approved, affected = noAffectedLimit } = options
+  if (approved) return []
   const staged = new Set(staging.roles.map(({ role }) => role))
-  return approved
-    ? []
-    : [
-        ...guardsOf(drafts, touches, affected, staged),
-        ...clusterFileGuards(drafts),
-        ...staging.guards,
-        ...listGuards(view, { drafts, blobs }),
-        ...runOnceGuards(view, { drafts, blobs }),
-        ...guards,
-      ]
+  return [
+    ...guardsOf(drafts, touches, affected, staged),
+    ...clusterFileGuards(drafts),
+    ...staging.guards,
+    ...listGuards(view, { drafts, blobs }),
+    ...runOnceGuards(view, { drafts, blobs }),
+    ...guards,
+  ]
 }
 
 /** Adds conditions that the referenced configs are unchanged, because their values are compiled into the change set. */
@@ -169,32 +171,14 @@ function expectTargets(
   for (const name of targets) writes.expect(recordKey(view.namespace, 'config', name), view.config(name))
 }
 
-const noChange: ChangeSetPlan = {
-  puts: [],
-  deletes: [],
-  compares: [],
-  deltas: [],
-  touches: noTouches,
-  drafts: [],
-  held: [],
-  guards: [],
-  blobsNeeded: [],
-  problems: [],
-}
-
 const refused = (...problems: KeeperError[]): ChangeSetPlan => ({ ...noChange, problems })
 
 export function invalid(output: CompileOutput): KeeperError {
   const errors = output.diagnostics.filter((diagnostic) => diagnostic.severity === 'error')
   const first = errors[0]
   const place = first ? `${first.file}${first.line ? `:${first.line}:${first.column ?? 1}` : ''}: ${first.message}` : ''
-  return new KeeperError(
-    'E_INVALID_CONFIG',
-    `${errors.length} ${errors.length === 1 ? 'error' : 'errors'} in the files; first: ${place}`,
-    {
-      errors: errors.length,
-    },
-  )
+  const message = `${errors.length} ${errors.length === 1 ? 'error' : 'errors'} in the files; first: ${place}`
+  return new KeeperError('E_INVALID_CONFIG', message, { errors: errors.length })
 }
 
 function writeSources(
@@ -208,7 +192,7 @@ function writeSources(
   const isIdle = otherOwners.length === 0 && drafts.length === 0 && !adopted
   const put = (name: string, record: SourceRecord) =>
     writes.put(recordKey(view.namespace, 'source', name), 'source', record)
-  // A pushed commit that passes as a whole has all that was published before it.
+  // A pushed commit that is published whole contains all earlier publishes.
   const isWhole = !options.onlyBack && !files.leftOut?.length && files.differing.length === 0
   const isPushed = options.checkout !== undefined && !options.checkout.isUnpushed && isWhole
   const before = source && isPushed ? asPushed(source.record) : source?.record

@@ -87,6 +87,8 @@ export function propose(
   const claimedDigests = Object.fromEntries(present.map((name) => [name, digestIn(digests, name)]))
   // A watched directory does not read all configs at each edit, so it knows only of the held ones.
   const compared = restorable ? [...holdOf.keys()] : names
+  const adopted = claimed.filter((name) => !written.has(name) && !stays(name))
+  const wantedNames = wanted.map(({ record }) => record.name)
   return {
     drafts,
     heldDrafts,
@@ -104,18 +106,12 @@ export function propose(
       ...Object.entries(before).filter(([name]) => stays(name)),
     ]),
     tree,
-    ...adoptedOf(
-      view,
-      claimed.filter((name) => !written.has(name) && !stays(name)),
-    ),
+    ...adoptedOf(view, adopted),
     readsRoleOverlays: readsAllOverlays(heldDrafts),
     guards: overlayGuards(drafts, source),
     otherOwners,
     stale: losses
-      ? losses.refusalsOf(
-          wanted.map(({ record }) => record.name),
-          doubts,
-        )
+      ? losses.refusalsOf(wantedNames, doubts)
       : staleProblems(view, source, { tree, claimed: claimedDigests }, options),
   }
 }

@@ -28,13 +28,8 @@ export async function withRolledBackDependents(
   const mayRead = (one: string): boolean => rights?.may('read', one) ?? true
   const isPermitted = names.every((one) => mayRead(one) && (rights?.may('undo', one) ?? true))
   if (compile && isPermitted && isOwnFile(name) && !draft.record.removed && !draft.before?.record.removed) {
-    const output = await compileEdit(view, {
-      name,
-      files: filesOf(view, draft.record),
-      isStored: true,
-      rights,
-      compile,
-    })
+    const files = filesOf(view, draft.record)
+    const output = await compileEdit(view, { name, files, isStored: true, rights, compile })
     // Use the result only if the old files compile to exactly the revision that the rollback restores.
     if (output.configs.some((config) => digestOf(config) === digestOf(draft.record)))
       return { plan: { ...planEdit(view, output, { name }, options), blobs: output.blobs }, diagnostics: [] }

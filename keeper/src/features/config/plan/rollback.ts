@@ -31,10 +31,8 @@ export function planRollback(view: PublishView, target: RollbackTarget, options:
 /** Throws E_NOT_FOUND if a blob of the record is deleted. */
 export function requireBlobs(view: PublishView, record: ConfigRecord, which: string): void {
   const missing = blobsOf(record).filter((hash) => !view.hasBlob(hash))
-  if (missing.length > 0)
-    throw new KeeperError('E_NOT_FOUND', `values of ${record.name} ${which} are gone`, {
-      missing: missing.slice(0, 20),
-    })
+  if (missing.length === 0) return
+  throw new KeeperError('E_NOT_FOUND', `values of ${record.name} ${which} are gone`, { missing: missing.slice(0, 20) })
 }
 
 function revisionOf(view: PublishView, { name, toRevision, stepsBack }: RollbackTarget): number {

@@ -29,6 +29,7 @@ import { Writes } from '../../../model/writes.js'
 import { writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView, SecretRolloutRequest } from '../types.js'
 import { secretDelta } from './deltas.js'
+import { noChange } from './drafts.js'
 import { guardsOf, noAffectedLimit } from './guards.js'
 import { carryRevisions } from './variants.js'
 import { mayGoBack, writeChangeWatch, writeWentBack } from './watch.js'
@@ -79,13 +80,8 @@ export function planSecretUndo(
   writeDrafts(writes, view, drafts, { ...options, secret, undoes: target.record.id })
   writeWentBack(writes, view, { ...options, undoes: target.record.id })
   writeChangeWatch(writes, view, change, options)
-  if (rollout)
-    writeEnd(writes, rollout, {
-      as: 'reverted',
-      author: options.author,
-      reason: options.reason,
-      wallMs: options.wallMs,
-    })
+  const { author, reason, wallMs } = options
+  if (rollout) writeEnd(writes, rollout, { as: 'reverted', author, reason, wallMs })
   const guards = rollout ? [] : guardsOf([], change.touches, options.affected ?? noAffectedLimit)
   return { ...planOf(writes, view, change, secret), drafts, guards }
 }
@@ -131,13 +127,13 @@ export function valueBefore(
 export const usersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
   view.configs().filter(({ record }) => namesSecret(record, name))
 
-/** Those by which processes get it. Only agents get the login of an artefact. */
+/** The configs through which processes get the secret. Only agents get the login of an artefact. */
 export const deliveredUsersOf = (view: Pick<PublishView, 'configs'>, name: string): Stored<ConfigRecord>[] =>
   view.configs().filter(({ record }) => deliversSecret(record, name))
 
 /**
- * The change as processes see it. Stored values have only the secret's name, so these drafts have values with a mark
- * behind it. They are never written.
+ * The change as processes see it. Stored values have only the secret's name, so these drafts append a mark to that
+ * name to make the values differ. They are never written.
  */
 function changeOf(view: PublishView, name: string): StagedChange {
   const blobs = new Map<string, Uint8Array>()
@@ -188,17 +184,5 @@ function planOf(
   const deltas = drafts.map(({ record: { name }, before }) =>
     secretDelta({ name, fromRevision: before?.modRevision ?? 0, reaches: touches.byConfig.get(name)?.length ?? 0 }),
   )
-  return {
-    puts,
-    deletes,
-    compares,
-    deltas,
-    touches,
-    secret,
-    drafts: [],
-    held: [],
-    guards: [],
-    blobsNeeded: [],
-    problems: [],
-  }
+  return { ...noChange, puts, deletes, compares, deltas, touches, secret }
 }

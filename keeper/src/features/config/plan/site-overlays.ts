@@ -15,11 +15,11 @@ type WithOverlays = Pick<ConfigRecord, 'overlays'> | undefined
 export const inForce = (config: WithOverlays): string[] =>
   config?.overlays.flatMap(({ file, when, of }) => (!of && Object.keys(when).length === 0 ? file : [])) ?? []
 
-/** True if no overlay of a role has been overlooked, once the folder is published without `staying`. */
+/** True if all overlays of role files take effect once the folder is published without `staying`. */
 export const readsAllOverlays = (staying: readonly ConfigDraft[]): boolean =>
   staying.every(({ record }) => roleOfFile(record.name) === undefined || inForce(record).length === 0)
 
-/** Parks a role that changes because an overlay begins or ceases to count, although nobody has touched that file. */
+/** Parks a role that changes because an unedited overlay starts or stops taking effect. */
 export function overlayGuards(drafts: readonly ConfigDraft[], source: SourceRecord | undefined): Guard[] {
   return drafts.flatMap(({ record, before }): Guard[] => {
     const live = before?.record
@@ -41,16 +41,10 @@ export function overlayGuards(drafts: readonly ConfigDraft[], source: SourceReco
 /** Warns of an overlay that cannot count here. */
 export function overlayWarnings({ configs }: CompileOutput): Diagnostic[] {
   const ownFiles = configs.filter(({ name }) => name === ACCESS_CONFIG || roleOfFile(name) !== undefined)
-  return ownFiles.flatMap(({ overlays }) =>
-    overlays.flatMap(({ file, when, of }) =>
-      Object.keys(of ? {} : when).map((label) =>
-        overlayWarning(
-          file,
-          `ignored: only the keepers' own labels count for this file, and they have no --label ${label}=…`,
-        ),
-      ),
-    ),
-  )
+  const why = "ignored: only the keepers' own labels count for this file, and they have no --label"
+  return ownFiles
+    .flatMap(({ overlays }) => overlays.filter(({ of }) => !of))
+    .flatMap(({ file, when }) => Object.keys(when).map((label) => overlayWarning(file, `${why} ${label}=…`)))
 }
 
 export const overlayWarning = (file: string, message: string): Diagnostic => ({

@@ -36,7 +36,7 @@ export const slotWarnings = (view: View, records: readonly ConfigRecord[], blob:
     return message ? [{ severity: 'warning', rule: 'plan/slots', file: record.files[0]?.path ?? '', message }] : []
   })
 
-/** Parks files that lack a role's `slots` or a job's `at`, because a lost overlay or a misplaced file looks the same. */
+/** Parks files that drop a role's `slots` or a job's `at`, because a lost overlay or a misplaced file may be the cause. */
 export function runOnceGuards(view: PublishView, { drafts, blobs }: Pick<StagedChange, 'drafts' | 'blobs'>): Guard[] {
   const blob: PublishView['blob'] = (hash) => blobs.get(hash) ?? view.blob(hash)
   return drafts.flatMap(({ record, before }): Guard[] => {

@@ -10,9 +10,9 @@ import { planIntervention } from './intervention.js'
 import { draftOf, planUndo, recordBefore } from './undo.js'
 
 /**
- * Plans one change set that undoes the newest of `ids` that can go back. If that has only configs and no steps, the
- * older ones of its kind go with it, so that no process gets the values in between. Throws E_MOVED if later changes
- * that stay stand on all of them, and otherwise as `planUndo`.
+ * Plans one change set that undoes the newest of `ids` that can go back. If that changed only configs and had no steps,
+ * older such change sets are undone with it, so that no process gets the values in between. Throws E_MOVED if later
+ * changes have overwritten all of them, and otherwise as `planUndo`.
  */
 export function planTakeBack(view: PublishView, ids: readonly string[], options: PublishOptions): ChangeSetPlan {
   const wanted = new Set(ids)
@@ -39,13 +39,10 @@ export function planTakeBack(view: PublishView, ids: readonly string[], options:
   if (!newest) throw new KeeperError('E_MOVED', 'a later change of the same config stays', { names: [] })
   const drafts = [...after]
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .flatMap(([name, { record, set }]): readonly ConfigDraft[] =>
-      stoppingRoles(
-        view,
-        draftOf(view, { name, old: record, revision: set.modRevision }, options.changeSet),
-        set.modRevision,
-      ),
-    )
+    .flatMap(([name, { record, set }]): readonly ConfigDraft[] => {
+      const undo = draftOf(view, { name, old: record, revision: set.modRevision }, options.changeSet)
+      return stoppingRoles(view, undo, set.modRevision)
+    })
   if (drafts.length === 0) throw new KeeperError('E_MOVED', 'the values from before are live again', { names: [] })
   const intervention = {
     holds: drafts.map(({ record }) => record.name),

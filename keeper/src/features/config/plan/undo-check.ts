@@ -49,7 +49,7 @@ function hasDrafts(store: StoreReader, namespace: string, view: PublishView, tar
   return rolloutConflicts(others, markOperating(view, { drafts, blobs })).length === 0
 }
 
-/** True if the undo only removes configs, and their clusters have none from before them to go back to. */
+/** True if the undo only removes configs, and their clusters had no configs before this change set. */
 function isFirstPublish(
   store: StoreReader,
   namespace: string,

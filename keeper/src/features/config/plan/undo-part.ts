@@ -61,10 +61,8 @@ export function partOf(
     name: after.name,
     refs: [...(after.refs ?? []), ...(before?.refs ?? [])],
   }))
-  const staying = withDependents(
-    edited.map(({ after }) => after.name),
-    configs,
-  )
+  const editedNames = edited.map(({ after }) => after.name)
+  const staying = withDependents(editedNames, configs)
   const dependents = [...withDependents(named, configs)].slice(named.length)
   const mixed = dependents.filter((one) => staying.has(one))
   const message = `${briefList(mixed)}: the values from ${name} stay, because the change set also changed others there; \`keeper undo NAME\` takes both back`

@@ -29,10 +29,10 @@ export function planUndo(
 ): { readonly plan: ChangeSetPlan; readonly warnings: readonly Diagnostic[] } {
   const target = findChangeSet(view, changeSet)
   const { id, secret } = target.record
-  if (takeBackId !== undefined && view.hasWaveEnded(id))
-    throw new KeeperError('E_MOVED', `${id} is done here, so waves do not take it back: \`keeper undo ${id}\` does`, {
-      names: [],
-    })
+  if (takeBackId !== undefined && view.hasWaveEnded(id)) {
+    const message = `${id} is done here, so waves do not take it back: \`keeper undo ${id}\` does`
+    throw new KeeperError('E_MOVED', message, { names: [] })
+  }
   if (secret) {
     if (target.isUndone) throw new KeeperError('E_MOVED', takenBackText(target), { names: [] })
     if (only !== undefined) requireOwnSecret(view, secret.name, target.modRevision, only)
@@ -53,7 +53,7 @@ export function planUndo(
   return { plan: { ...plan, blobs }, warnings }
 }
 
-/** True for a change in waves that may still be on its way. No guard parks its take-back, so it must be recent. */
+/** True for a change in waves that may still be in progress. It must be recent, because no guard parks its take-back. */
 export const isOpenWave = (view: PublishView, record: ChangeSetRecord, nowMs: number): boolean =>
   isUnfinishedWave(view, record) && nowMs - record.wallMs < limits.waveResumeMs
 

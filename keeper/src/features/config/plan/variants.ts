@@ -1,5 +1,6 @@
 import type { CompiledConfig } from '../../../compiler/types.js'
 import type { Labels } from '../../../model/audience.js'
+import { matches } from '../../../model/audience.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 
@@ -40,23 +41,13 @@ const sameOverlays = (a: Shape, b: Shape): boolean =>
  */
 function someProcessGetsBoth(a: Shape, chosenA: readonly number[], b: Shape, chosenB: readonly number[]): boolean {
   const labels: Record<string, string> = {}
-  for (const [shape, chosen] of [
-    [a, chosenA],
-    [b, chosenB],
-  ] as const) {
-    for (const at of chosen) {
-      for (const [label, value] of Object.entries(shape.overlays[at]?.when ?? {})) {
-        if (Object.hasOwn(labels, label) && labels[label] !== value) return false
-        labels[label] = value
-      }
-    }
+  const overlays = [...chosenA.map((at) => a.overlays[at]), ...chosenB.map((at) => b.overlays[at])]
+  for (const [label, value] of overlays.flatMap((overlay) => Object.entries(overlay?.when ?? {}))) {
+    if (Object.hasOwn(labels, label) && labels[label] !== value) return false
+    labels[label] = value
   }
   return matchesExactly(a, chosenA, labels) && matchesExactly(b, chosenB, labels)
 }
 
 const matchesExactly = (shape: Shape, chosen: readonly number[], labels: Labels): boolean =>
-  shape.overlays.every(
-    (overlay, at) =>
-      chosen.includes(at) ===
-      Object.entries(overlay.when).every(([label, value]) => Object.hasOwn(labels, label) && labels[label] === value),
-  )
+  shape.overlays.every(({ when }, at) => chosen.includes(at) === matches(when, labels))

@@ -1,5 +1,5 @@
 /**
- * Finds the changes on their way that give way to a folder, and so do not make it wait:
+ * Finds the unfinished changes that a folder ends, and so need not wait for:
  *
  * - a rollout or a change in waves, if the files give the values from before it, or still earlier ones
  * - a parked change set of the same source, if the files lack it
@@ -82,7 +82,7 @@ function revertOf(
 ): Pick<WayBack, 'why' | 'drafts' | 'blobs'> | undefined {
   const byName = new Map([...drafts, ...heldDrafts].map((draft) => [draft.record.name, draft]))
   const { drafts: undo, blobs } = undoDrafts(view, target, undoableNames(view, target), changeSet)
-  /** True if the files give the values of the undo, or of one of so many revisions before the change. */
+  /** True if the files give the values of the undo, or of one of the last `revisions` revisions before the change. */
   const goesBack = ({ record, before: live }: ConfigDraft, revisions: number): boolean => {
     const { name } = record
     const values = valuesOf((byName.get(name) ?? live)?.record)
@@ -91,7 +91,7 @@ function revertOf(
     const isEarlier = (revision: number): boolean => valuesOf(view.historyAt(name, revision)?.config) === values
     return valuesOf(record) === values || earlier.slice(-revisions).some(isEarlier)
   }
-  // After a change of comments or schemas alone, any files give the values from before. Then the text must return.
+  // If only comments or schemas changed, any files give the earlier values. Then the text must be reverted too.
   const hasReturned = ({ record, before: live }: ConfigDraft): boolean => {
     const own = byName.get(record.name)?.record
     return (own && valuesOf(own) !== valuesOf(live?.record)) || contentOf(record) === contentOf(own)
@@ -104,7 +104,7 @@ function revertOf(
   const reverting = undo.flatMap((undone): ConfigDraft[] => {
     const own = byName.get(undone.record.name)
     if (!own || clusterFileGuards([own]).length > 0) return []
-    // A hold does not block the way back, but it keeps its edit, such as the `count` of a `keeper scale`.
+    // A hold does not block the revert, but it keeps its edit, such as the `count` of a `keeper scale`.
     if (held.has(own)) return [{ ...undone, inPlaceOf: own.record }]
     return [isExact ? { record: own.record, before: own.before } : undone]
   })
@@ -112,8 +112,8 @@ function revertOf(
 }
 
 /**
- * The change set that the source has parked, if the files take some of it back. A checkout must have its commit, because
- * a colleague may just not know of it. Without git, the files must give the live values.
+ * The change set that the source has parked, if the files revert some of it. A checkout must have its commit, because
+ * otherwise a colleague may simply not know of it. Without git, the files must give the live values.
  */
 export function revertedParking(
   view: PublishView,

@@ -1,4 +1,4 @@
-/** Finds a change that has gone back, so that a repeated `undo` or `apply` does not overlook that. */
+/** Finds a change that was already taken back, so that a repeated `undo` or `apply` notices it. */
 
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
@@ -37,8 +37,8 @@ export function takenBackAt(view: ChangeHistory, last: ChangeSetRecord): KnownCh
 }
 
 /**
- * The change that a person or the files took back with `last`, if an undo may still mean it. An author's second undo is
- * meant to go further back, unless a rerun of the change came between the two.
+ * The change that a person or the files took back with `last`, if a new undo probably means the same change. An author's
+ * second undo goes further back, unless the change was applied again between the two.
  */
 export function wentBackBy(
   view: PublishView,
@@ -80,9 +80,6 @@ export function rerunRefusal(
   const names = held.filter((name) => published.has(name))
   if (names.length === 0) return undefined
   const advice = files.advice ? `; ${files.advice}` : ''
-  return new KeeperError(
-    'E_HELD',
-    `the files are not live: their change of ${briefList(names)} was taken back${advice}`,
-    { names: names.slice(0, 100) },
-  )
+  const message = `the files are not live: their change of ${briefList(names)} was taken back${advice}`
+  return new KeeperError('E_HELD', message, { names: names.slice(0, 100) })
 }

@@ -31,27 +31,23 @@ interface StoredResult
 
 const storedFiles = ({ toCommit: _lines, leftOut: _names, ...rest }: FilesState): FilesState => rest
 
-export const storedResultOf = ({
-  changed,
-  revision,
-  changeSet,
-  deltas,
-  held,
-  files,
-  secret,
-  parked,
-  touches,
-}: PublishResult): StoredResult => ({
-  changed,
-  changeSet,
-  reaches: deltas.map((delta) => delta.reaches),
-  removals: deltas.flatMap(({ kind }, at) => (kind === 'removed' ? [at] : [])),
-  ...(touches && { touches }),
-  ...(held && { held }),
-  ...(files && { files: storedFiles(files) }),
-  ...(secret && { secret, users: deltas.map(({ name, fromRevision, reaches }) => ({ name, fromRevision, reaches })) }),
-  ...(parked && { parked, revision }),
-})
+export function storedResultOf(result: PublishResult): StoredResult {
+  const { changed, revision, changeSet, deltas, held, files, secret, parked, touches } = result
+  return {
+    changed,
+    changeSet,
+    reaches: deltas.map((delta) => delta.reaches),
+    removals: deltas.flatMap(({ kind }, at) => (kind === 'removed' ? [at] : [])),
+    ...(touches && { touches }),
+    ...(held && { held }),
+    ...(files && { files: storedFiles(files) }),
+    ...(secret && {
+      secret,
+      users: deltas.map(({ name, fromRevision, reaches }) => ({ name, fromRevision, reaches })),
+    }),
+    ...(parked && { parked, revision }),
+  }
+}
 
 /** Rebuilds the result of a request that was executed before; undefined for a new one. Rejects if it was refused. */
 export async function publishAnswerOf(

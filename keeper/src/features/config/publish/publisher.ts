@@ -16,7 +16,6 @@ import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Compare } from '../../../store/types.js'
-import type { CheckChange, CollectChangeWarnings } from '../../access/types.js'
 import { decisionFor } from '../plan/approval.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
@@ -49,31 +48,20 @@ import type {
   RollbackRequest,
   UndoRequest,
 } from '../requests.js'
-import type { Owners, Published, PublishOptions, PublishResult, PublishView, SecretRolloutRequest } from '../types.js'
+import type { Owners, PublishOptions, PublishResult, PublishView, SecretRolloutRequest } from '../types.js'
 import { publishAnswerOf } from './answers.js'
-import { folderOptionsOf } from './folder-options.js'
 import { rehearsed } from './rehearsal.js'
 import { renderWarnings } from './render-warnings.js'
 import { checkDecision, checkPublish, checkRelease, checkRollback, checkUndo } from './request-checks.js'
-import { reviewed } from './reviewed.js'
-import { ChangeSetWriter } from './transaction.js'
+import { ChangeSetWriter, type ChangeSetWriterOptions } from './transaction.js'
 import { type KeyWarnings, warningsOf, withWarnings } from './warnings.js'
-import { interventionRequestOf, writeRequestOf } from './write-requests.js'
+import { reviewed } from './wave-checks.js'
+import { folderOptionsOf, interventionRequestOf, writeRequestOf } from './write-requests.js'
 
-export interface PublisherOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly random: Random
+export interface PublisherOptions extends Omit<ChangeSetWriterOptions, 'secrets' | 'views'> {
   readonly sealingKeys?: SealingKeys | undefined
-  /** Called for each plan, before anything is written or shown. */
-  readonly checkChange?: CheckChange | undefined
-  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
-  /** Called for each change set that changed something, after it is applied on this member. */
-  readonly onPublished?: (published: Published) => void
   /** Why this member must not publish; undefined when it may. */
   readonly refusedHere?: () => KeeperError | undefined
-  /** The programs that read by HTTP, at any member. */
-  readonly readers?: () => Promise<PublishView['readers']>
   /** Warnings about changed keys that no running process takes. */
   readonly keyWarnings?: KeyWarnings
   /** True for `keeper dev`, whose user breaks things on purpose. */
@@ -102,7 +90,6 @@ export class Publisher {
 
   constructor(options: PublisherOptions) {
     const { member, clock, random, refusedHere = () => undefined } = options
-    const { onPublished = () => {}, checkChange = () => [], collectChangeWarnings, readers = async () => [] } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
@@ -111,8 +98,7 @@ export class Publisher {
     this.refusedHere = refusedHere
     this.secrets = new SecretValues(member.store, options.sealingKeys)
     this.views = rememberingViews(member)
-    const hooks = { views: this.views, onPublished, checkChange, collectChangeWarnings, readers }
-    this.#writer = new ChangeSetWriter({ member, clock, random, secrets: this.secrets, ...hooks })
+    this.#writer = new ChangeSetWriter({ ...options, secrets: this.secrets, views: this.views })
   }
 
   /**
@@ -155,8 +141,8 @@ export class Publisher {
   }
 
   /**
-   * Ends a change that gives way to the files, and then publishes the rest as a change set of its own. So the way back
-   * does not wait with the rest, and an undo of the rest does not bring the bad change again.
+   * Ends a change that the files revert, and then publishes the rest as a change set of its own. So the revert does not
+   * wait with the rest, and an undo of the rest does not bring the bad change back.
    */
   async #backAndForward({ planned: _checked, request, wave, ...files }: PublishRequest): Promise<PublishResult> {
     const back = await this.publish({ ...files, onlyBack: { alsoRestored: true } })
@@ -165,15 +151,11 @@ export class Publisher {
       ...(request && { request }),
       ...(wave && { wave: { ...wave, checkedRevision: back.revision } }),
     })
-    return withWarnings(
-      rest,
-      back.diagnostics.filter(({ rule }) => rule === WAY_BACK_RULE),
-    )
+    const notes = back.diagnostics.filter(({ rule }) => rule === WAY_BACK_RULE)
+    return withWarnings(rest, notes)
   }
 
-  /**
-   * Returns which source owns each prefix (first segment) of config names. A takeover reads this before it compiles.
-   */
+  /** Returns which source owns each prefix (first segment) of config names. A takeover reads it before it compiles. */
   async owners(namespace = DEFAULT_NAMESPACE): Promise<Owners> {
     await this.#member.linearizableRead()
     return ownersOf(this.#view(namespace))

@@ -1,4 +1,4 @@
-/** Compiles for an edit or a rollback before its turn to write, so that an undo does not wait for that compile. */
+/** Compiles an edit or a rollback before it enters the write queue, so that an undo does not wait for the compile. */
 
 import type { CompileOutput, SourceTree } from '../../../compiler/types.js'
 import type { EditRequest } from '../requests.js'

@@ -4,6 +4,7 @@ import { limits } from '../../../base/limits.js'
 import type { Random } from '../../../base/random.js'
 import { requireAsSeen } from '../../../model/confirmed.js'
 import { newestChangeSets } from '../../../model/history.js'
+import type { Permission } from '../../../model/records/access.js'
 import type { ClientRequest } from '../../../model/records/request.js'
 import { readRollout } from '../../../model/rollout/record.js'
 import { touchGroupsOf } from '../../../model/touches.js'
@@ -12,6 +13,7 @@ import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
 import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/propose.js'
+import { ALL_NAMES, type Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange, CollectChangeWarnings, GuardedChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
@@ -24,7 +26,6 @@ import type { Views } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { publishAnswerOf, stepsOf, storedResultOf } from './answers.js'
 import { urlRefusal } from './secret-urls.js'
-import { hidingSecrets } from './unknown-secrets.js'
 import { pauseWarnings } from './warnings.js'
 import { requireWaveRights } from './wave-checks.js'
 
@@ -34,10 +35,13 @@ export interface ChangeSetWriterOptions {
   readonly member: Member
   readonly clock: Clock
   readonly random: Random
-  readonly checkChange: CheckChange
-  readonly collectChangeWarnings: CollectChangeWarnings | undefined
-  readonly onPublished: (published: Published) => void
-  readonly readers: () => Promise<Readers>
+  /** Called for each plan, before anything is written or shown. */
+  readonly checkChange?: CheckChange | undefined
+  readonly collectChangeWarnings?: CollectChangeWarnings | undefined
+  /** Called for each change set that changed something, after it is applied on this member. */
+  readonly onPublished?: (published: Published) => void
+  /** The programs that read by HTTP, at any member. */
+  readonly readers?: () => Promise<Readers>
   readonly secrets: SecretValues
   readonly views: Views
 }
@@ -83,7 +87,7 @@ export class ChangeSetWriter {
     const run = this.#last.then(() => this.#run(write))
     this.#last = run.then(
       ({ result, isRepeated }) => {
-        if (result.changed && !isRepeated) this.#options.onPublished({ result, by: write.by })
+        if (result.changed && !isRepeated) this.#options.onPublished?.({ result, by: write.by })
       },
       () => {},
     )
@@ -92,7 +96,7 @@ export class ChangeSetWriter {
 
   /** Throws E_PERMISSION unless the client may make these writes. Only for writes that change no config. */
   check(caller: Pick<WriteRequest, 'rights' | 'permission' | 'namespace'>, { puts, deletes }: Writes): void {
-    this.#options.checkChange({ ...caller, operations: [...puts, ...deletes], records: [], blob: () => undefined })
+    this.#options.checkChange?.({ ...caller, operations: [...puts, ...deletes], records: [], blob: () => undefined })
   }
 
   /** Proposes `writes` at once. False when a condition fails. */
@@ -108,7 +112,7 @@ export class ChangeSetWriter {
     for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
       if (attempt > 0) await this.#backOff(write, attempt)
       // The members are asked for their readers during the read, so that a publish waits for only one round trip.
-      const [readers] = await Promise.all([this.#options.readers(), member.linearizableRead()])
+      const [readers = []] = await Promise.all([this.#options.readers?.(), member.linearizableRead()])
       const answered = await publishAnswerOf(member.store, write.namespace, write.request)
       if (answered) return { result: answered, isRepeated: !uncertain }
       const before = uncertain ? this.#earlierAttempt(write) : undefined
@@ -145,13 +149,10 @@ export class ChangeSetWriter {
     const [problem] = plan.problems
     const blob = (hash: string): Uint8Array | undefined =>
       write.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
-    const ofPlan = slotWarnings(
-      view,
-      plan.drafts.map(({ record }) => record),
-      blob,
-    )
+    const written = plan.drafts.map(({ record }) => record)
+    const ofPlan = slotWarnings(view, written, blob)
     const records = [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record)
-    const warnings = this.#options.checkChange({
+    const warnings = this.#options.checkChange?.({
       rights: write.rights,
       namespace: write.namespace,
       waitedFor: write.waitedFor,
@@ -166,14 +167,13 @@ export class ChangeSetWriter {
     if (write.wave && write.rights && !plan.secret) requireWaveRights(write.rights, write.wave, plan)
     if (problem) throw problem
     requireAsSeen(member.store, write.request, plan)
-    // The change of a secret has its own check. The way back stays open, and gets a warning.
-    const drafted = plan.secret ? [] : plan.drafts.map(({ record }) => record)
-    const spoiled = urlRefusal(this.#options.secrets, view, drafted, blob)
+    // The change of a secret has its own check. An undo or a rollback is not refused, and gets a warning.
+    const spoiled = urlRefusal(this.#options.secrets, view, plan.secret ? [] : written, blob)
     if (spoiled && write.by.action !== 'undo' && write.by.action !== 'rollback') throw spoiled
     if (spoiled) ofPlan.push({ severity: 'warning', rule: 'secret/url', file: '', message: spoiled.message })
     this.#checkChosenId(write, plan)
     const memberWarnings = await this.#options.collectChangeWarnings?.({ records, blob })
-    const result = await this.#execute(write, view, plan)
+    const result = await (plan.guards.length > 0 ? this.#park(write, view, plan) : this.#writePlan(write, view, plan))
     const ofAccess = [...accessWarnings(warnings), ...accessWarnings(memberWarnings)]
     return result && { ...result, diagnostics: [...ofAccess, ...ofPlan, ...pauseWarnings(member.store, plan)] }
   }
@@ -186,16 +186,6 @@ export class ChangeSetWriter {
     if (!wave) return
     const name = plan.secret?.name ?? by.source
     requireAsChecked(store, namespace, wave, { kind: plan.secret ? 'secret' : 'source', name })
-  }
-
-  #execute(
-    write: WriteRequest,
-    view: PublishView,
-    plan: ChangeSetPlan,
-  ): PublishResult | Promise<PublishResult | undefined> {
-    if (plan.guards.length > 0) return this.#park(write, view, plan)
-    if (!write.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(write, view, plan)
-    return unchanged(view, plan)
   }
 
   /** Parks a change set that a guard stopped. Resolves with undefined if the store changed since the plan read it. */
@@ -218,6 +208,7 @@ export class ChangeSetWriter {
   async #writePlan(write: WriteRequest, view: PublishView, plan: ChangeSetPlan): Promise<PublishResult | undefined> {
     const { member } = this.#options
     const { puts, deletes, deltas, secret } = plan
+    if (write.dryRun || puts.length + deletes.length === 0) return unchanged(view, plan)
     const blobs = blobsOf(write, plan)
     const written = this.#putBlobs(write, blobs)
     // A few small blobs are proposed in the same tick as the transaction, just before it, so they share one log
@@ -225,12 +216,8 @@ export class ChangeSetWriter {
     if (!sharesEntry(plan, blobs)) await written
     for (const { hash, bytes } of blobs) member.store.cacheBlob(hash, bytes)
     const changed = deltas.length > 0 || secret !== undefined
-    const result = {
-      ...unchanged(view, plan),
-      changed,
-      changeSet: changed ? write.changeSet : '',
-      ...plannedWatch(plan),
-    }
+    const changeSet = changed ? write.changeSet : ''
+    const result = { ...unchanged(view, plan), changed, changeSet, ...plannedWatch(plan) }
     const answer = new Writes()
     // The revision is not known yet. It is later read from the stored result's own record.
     storeResult(answer, write, result)
@@ -303,3 +290,21 @@ const blobsOf = (write: WriteRequest, plan: ChangeSetPlan): Blob[] =>
     if (!bytes) throw new KeeperError('E_INTERNAL', `the compiler’s output lacks the value ${hash}`)
     return { hash, bytes }
   })
+
+/** Runs a plan. Another team's missing secret gives E_PERMISSION, so the error does not reveal whether it exists. */
+export async function hidingSecrets<Plan>(
+  { rights, permission }: { readonly rights?: Rights | undefined; readonly permission: Permission },
+  plan: () => Plan | Promise<Plan>,
+): Promise<Plan> {
+  try {
+    return await plan()
+  } catch (error) {
+    // `missing` lists the secrets that configs name. It is absent if the request itself names the secret.
+    const { missing = [] } = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details : {}
+    // A secret that an access line names is hidden, unless the client may read it or may act on all names.
+    for (const name of (missing as string[]).map((one) => `secret:${one}`))
+      if (rights?.isReserved(name) && !rights.may(permission, ALL_NAMES) && !rights.may('read', name))
+        rights.require(permission, name)
+    throw error
+  }
+}

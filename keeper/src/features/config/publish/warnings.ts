@@ -1,10 +1,11 @@
+import { audienceText } from '../../../compiler/overlays/audience.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { isControlPaused } from '../../../model/read.js'
-import { WAY_BACK_RULE } from '../../../model/sources.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { plainName, SETTINGS_CONFIG, WAY_BACK_RULE } from '../../../model/sources.js'
 import type { Touch } from '../../../model/touches/kinds.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { KeysChange } from '../keys/key-warnings.js'
-import { lostAudiences } from '../plan/lost-audiences.js'
 import { overlayWarnings, overriddenChanges } from '../plan/site-overlays.js'
 import type { ChangeSetPlan, PublishResult, PublishView } from '../types.js'
 
@@ -33,7 +34,7 @@ export function warningsOf(
 
 const scheduled: ReadonlySet<Touch> = new Set(['start', 'stop', 'move', 'restart'])
 
-/** A pause also holds the way back, which on-call does not expect after an undo. */
+/** A pause also delays the effects of an undo, which an operator does not expect. */
 export function pauseWarnings(store: StoreReader, { touches, rollouts = [] }: ChangeSetPlan): Diagnostic[] {
   if (!isControlPaused(store) || !(rollouts[0] || touches.touched.some(({ how }) => scheduled.has(how)))) return []
   const message = 'control is paused, so starts, stops, restarts and steps wait for `keeper control resume`'
@@ -44,3 +45,19 @@ export const withWarnings = (result: PublishResult, warnings: readonly Diagnosti
   ...result,
   diagnostics: [...warnings, ...result.diagnostics],
 })
+
+/**
+ * Warns of configs whose audience changes although the settings do not. Releases before 0.12.0 compiled an edit with
+ * the settings of any source, so a live config may have an audience that its own source does not give it.
+ */
+export function lostAudiences(view: Pick<PublishView, 'config'>, records: readonly ConfigRecord[]): Diagnostic[] {
+  if (records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)) return []
+  return records.flatMap(({ name, audience, files: [base] }): Diagnostic[] => {
+    const live = view.config(name)?.record
+    if (!base || !live || live.removed) return []
+    const [before, after] = [audienceText(live.audience), audienceText(audience)]
+    if (before === after) return []
+    const message = `${name} was for ${before}, and the settings of its source make it for ${after}: to keep its audience, put it into _keeper/settings.yaml of this source`
+    return [{ severity: 'warning', rule: 'settings/audience-lost', file: base.path, message }]
+  })
+}

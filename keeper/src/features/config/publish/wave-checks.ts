@@ -3,11 +3,14 @@
 import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { oneLine } from '../../../base/one-line.js'
-import { needed } from '../../../model/needed-permission.js'
+import { needed } from '../../../model/grants.js'
 import { quotesProcess } from '../../../model/revert-reasons.js'
 import { isOwnFile, plainName } from '../../../model/sources.js'
 import type { Wave } from '../../../model/waves.js'
 import type { Rights } from '../../../session/rights.js'
+import { staleness } from '../plan/staleness.js'
+import type { PublishRequest } from '../requests.js'
+import { changedTypes } from '../review/review-config.js'
 import type { ChangeSetPlan, PublishView } from '../types.js'
 
 /** Throws E_PERMISSION unless the client can see whether the change is good, and can take it back. */
@@ -35,7 +38,7 @@ export function holdProblem(
 ): KeeperError | undefined {
   const kept = [...new Set([...(files?.waiting ?? []), ...(files?.differing.filter(view.hold) ?? [])])]
   const isAround = leftOut !== undefined
-  // A dry run reports what to leave out. A publish meets only the holds that were set since.
+  // A dry run reports what to leave out. A publish is refused only for holds that were set since the dry run.
   const known = new Set(leftOut)
   const names = isAround ? (files?.waiting ?? []).filter((name) => changeSet && !known.has(plainName(name))) : kept
   if (names.length === 0) return undefined
@@ -44,7 +47,17 @@ export function holdProblem(
     ? ` (${hold.action || 'rollback'} by ${hold.author}${hold.reason && !quotesProcess(hold) ? `: ${oneLine(hold.reason)}` : ''})`
     : ''
   const advice = files?.advice ? `; ${files.advice}` : ''
-  return new KeeperError('E_HELD', `a hold keeps ${briefList(names)} from changing${why}${advice}`, {
-    names: names.slice(0, 100),
-  })
+  const message = `a hold keeps ${briefList(names)} from changing${why}${advice}`
+  return new KeeperError('E_HELD', message, { names: names.slice(0, 100) })
+}
+
+/** Adds E_MOVED, E_HELD and E_TYPE_CHANGED to the problems of the plan, if the request asks for these checks. */
+export function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishRequest): ChangeSetPlan {
+  const { planned, wave, refuseTypeChanges = false, output } = request
+  const stale = planned && staleness(view, planned, plan.drafts)
+  const held = wave && holdProblem(view, plan, wave)
+  const { blobs = output.blobs } = plan
+  const types = refuseTypeChanges && !plan.wayBack?.isAll ? changedTypes(view, plan.drafts, blobs) : undefined
+  const problems = [...plan.problems, ...[stale, held, types].flatMap((problem) => problem ?? [])]
+  return problems.length > plan.problems.length ? { ...plan, puts: [], deletes: [], problems } : plan
 }

@@ -3,7 +3,7 @@ import { limits } from '../../../base/limits.js'
 import { hashOf } from '../../../session/testing/shared-log.js'
 import { holding, settled, TestClient } from '../../../session/testing/test-client.js'
 import { makeHubAndLog } from '../../../session/testing/test-hub.js'
-import { selectorsOf } from './selectors.js'
+import { selectorsOf } from './interest.js'
 
 const name = 'push/room'
 const returning = { subscriptions: [name], clusterId: 'cluster-1', hadSession: true }

@@ -1,6 +1,6 @@
 /**
  * Serves processes that are ahead of the keepers: they hold a value from a history that the keepers have lost. An SDK
- * drops a change that is not later than its value, so such a process gets its changes under greater numbers.
+ * drops a change that is not later than its value, so such a process gets its changes with raised revisions.
  */
 
 import { type AckBatch__Output, toSafe } from '@keeper/proto'
@@ -14,8 +14,8 @@ import type { WentBack } from './went-back.js'
 const newestOf = (target: PushTarget): PushTarget => target.late ?? target
 
 /**
- * What a process claims changes only its own stream, and `WentBack`. The claims can be compared with this member's store,
- * because it has applied the entry that opened the stream, and so all that was committed before.
+ * The revisions that a process reports affect only its own stream, and `WentBack`. They can be compared with this member's
+ * store, because the member has applied the entry that opened the stream, and so all earlier entries.
  */
 export class Ahead {
   readonly #parts: PushParts
@@ -34,7 +34,7 @@ export class Ahead {
     for (const [subscription, version] of subscribed(outbox, held)) {
       if (!this.#isBeyond(subscription, version) && !repeatsRevision(subscription, version)) continue
       this.#mark(subscription, version)
-      // A process that has started without keepers takes their value, as it would have at its start.
+      // A process that started without keepers takes their value, as it would have if they had been reachable.
       if (hadSession) this.#keepUntilPublish(subscription, version)
     }
   }
@@ -101,11 +101,11 @@ export class Ahead {
     else subscription.isAhead = true
   }
 
-  /** Withholds a value from before the process's own, so that a rollback of the keepers does not change a service. */
+  /** Withholds a value that is older than the process's own, so that a rollback of the keepers changes no service. */
   #keepUntilPublish(subscription: Subscription, version: ReportedVersion): void {
     const { target } = subscription.group
     if (!lacks(version.hash, target)) return
-    // Only clocks can order two histories. If they err, the process changes early, or waits for one more publish.
+    // Only clocks can order two histories. If they are wrong, the process changes early, or waits for one more publish.
     if (version.atUnixMs === 0 || newestOf(target).committedUnixMs > version.atUnixMs)
       this.#noticeIfUnknown(subscription, version)
     else {
@@ -114,7 +114,7 @@ export class Ahead {
     }
   }
 
-  /** A value that the store has may owe its number to an earlier push of this kind, which is no news. */
+  /** Reports a lost value. One that the store has is not lost, because an earlier push may have raised its revision. */
   #noticeIfUnknown({ outbox, interest }: Subscription, { hash, revision }: ReportedVersion): void {
     if (!this.#parts.member.store.hasBlob(hash))
       this.#wentBack.notice(`${outbox.session.path} had r${revision} of ${interest.name}`)

@@ -216,20 +216,21 @@ export class ConfigPush implements SessionFeature {
   }
 
   detached(session: Session): void {
-    for (const { interest } of this.#subscriptions(session)) interest.ledgerDirty = true
+    for (const { interest } of outboxOf(session)?.subscriptions ?? []) interest.ledgerDirty = true
     this.#parts.ledger.changed()
   }
 
   ended(session: Session): void {
     const { index, ledger } = this.#parts
-    for (const subscription of [...this.#subscriptions(session)]) {
+    const outbox = outboxOf(session)
+    if (!outbox) return
+    for (const subscription of [...outbox.subscriptions]) {
       unsubscribe(index, subscription)
       ledger.changed(subscription.interest.name)
     }
-    const outbox = outboxOf(session)
-    if (outbox) this.#changes.ended(outbox)
-    if (outbox) this.fileReports.ended(outbox)
-    if (outbox) this.wentBack.ended(outbox)
+    this.#changes.ended(outbox)
+    this.fileReports.ended(outbox)
+    this.wentBack.ended(outbox)
     session.configs = undefined
   }
 
@@ -247,10 +248,6 @@ export class ConfigPush implements SessionFeature {
     }
   }
 
-  #subscriptions(session: Session): readonly Subscription[] {
-    return outboxOf(session)?.subscriptions ?? []
-  }
-
   #acks(session: Session, batch: NonNullable<ClientFrame__Output['acks']>): void {
     const outbox = outboxOf(session)
     if (!outbox) return
@@ -261,7 +258,7 @@ export class ConfigPush implements SessionFeature {
     this.restartRequests.check(session)
     this.fileReports.check(session)
     ledger.changed()
-    // The next hello has the state of each config, so nothing is guessed.
+    // The next hello reports the state of each config, so the keeper need not guess it.
     if (answersUnknownPush(outbox, batch))
       session.stream?.goodbye(new KeeperError('E_UNAVAILABLE', 'reconnect, to report what an earlier stream began'), 0)
   }

@@ -1,4 +1,4 @@
-/** Tells a failure that a value causes from one that the process had with the values before it. */
+/** Distinguishes a failure that a value causes from one that the process had with earlier values. */
 
 import type { EarlierFailure } from '../../../model/records/process.js'
 import { State, type StateNumber } from '../../../session/types.js'
@@ -16,6 +16,6 @@ export const failingSince = ({ state, reason, earlierFailure }: Reported): numbe
     ? earlierFailure.sinceRevision
     : undefined
 
-/** The `earlierFailure` of the next value. An unanswered value ends it too, because that may be the take-back which cures it. */
+/** The `earlierFailure` of the next value. An unanswered value clears it, because that may be the revert which fixes it. */
 export const failureBeforeNext = (last: Reported): EarlierFailure | undefined =>
   last.state === State.failed ? { reason: last.reason, sinceRevision: failingSince(last) ?? last.revision } : undefined

@@ -4,18 +4,19 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
+import type { ConfigSelectors } from '@keeper/proto'
 import { hasExactIntegers } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
+import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
 import { getOrInsert } from '../../../base/maps.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
+import { historyAt } from '../../../model/history.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
 import { isAtLastStep, type Staged, stagedOf } from '../../../model/rollout/record.js'
-import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
-import { selectorsOf } from './selectors.js'
 import type { DeliveryWindow } from './staggering.js'
 import { EXCLUDED, type PushTarget, targetOf, variantOf, withSecrets, withSource } from './target.js'
 
@@ -247,15 +248,7 @@ export class Interest<S extends Subscriber> {
 
   #committedMs(revision: number): number {
     if (revision === this.#modRevision && this.#wallMs > 0) return this.#wallMs
-    return this.#historyAt(revision)?.wallMs ?? 0
-  }
-
-  #historyAt(revision: number): HistoryRecord | undefined {
-    const kv = this.#source.store.get(
-      'system',
-      recordKey(this.namespace, 'history', this.name, revisionSuffix(revision)),
-    )
-    return kv && decodeRecord('history', kv.value)
+    return historyAt(this.#source.store, this.namespace, this.name, revision)?.wallMs ?? 0
   }
 }
 
@@ -277,11 +270,11 @@ export class InterestIndex<S extends Subscriber> {
 
   /** Finds or creates the interest in a config. Call `dropIfUnused` if no process is added to it. */
   open(namespace: string, name: string): Interest<S> {
-    const known = this.find(namespace, name)
-    if (known) return known
-    const made = new Interest<S>(this.#source, namespace, name)
-    this.#interests.set(made.key, made)
-    return made
+    return getOrInsert(
+      this.#interests,
+      configKey(namespace, name),
+      () => new Interest<S>(this.#source, namespace, name),
+    )
   }
 
   dropIfUnused(interest: Interest<S>): void {
@@ -313,8 +306,25 @@ const shapeOf = (record: ConfigRecord | undefined): string =>
 
 /** Which variant a process gets, as a key: the overlays that match it, `0,2`; EXCLUDED outside the audience. */
 export function groupKey(record: ConfigRecord | undefined, labels: Readonly<Record<string, string>>): string {
-  if (!record) return ''
-  if (record.removed) return ''
+  if (!record || record.removed) return ''
   if (!inAudience(record.audience, labels)) return EXCLUDED
   return record.overlays.flatMap((overlay, at) => (matches(overlay.when, labels) ? [at] : [])).join(',')
+}
+
+/** These labels are in the name of the file of last good values, so they are the same in each run that reads it. */
+const fixedLabels: ReadonlySet<string> = new Set(['cluster', 'role', 'instance'])
+const ALL_LABELS = '*'
+
+/**
+ * The labels on which the value of these records depends, so that a process knows whether its last good value fits
+ * other labels. The result is `ConfigSelectors.labels`, in the most exact form that fits the limit.
+ */
+export function selectorsOf(records: readonly ConfigRecord[]): NonNullable<ConfigSelectors['labels']> {
+  const named = records
+    .flatMap(({ audience, overlays }) => [audience.labels, ...overlays.map(({ when }) => when)])
+    .flatMap((labels) => Object.entries(labels))
+    .filter(([label]) => !fixedLabels.has(label))
+  const withValues = named.flatMap(([label, values]) => [values].flat().map((value) => `${label}=${value}`))
+  const forms = [withValues, named.map(([label]) => label)].map((form) => [...new Set(form)].sort())
+  return forms.find((form) => Buffer.byteLength(form.join()) <= limits.selectorsBytesMax) ?? [ALL_LABELS]
 }

@@ -6,6 +6,7 @@
 import { Mask } from '@keeper/agent/mask'
 import { asKeeperError, type KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { Labels } from '../../../model/audience.js'
 import { countRecords, readRecord } from '../../../model/read.js'
 import type { RetiredValue } from '../../../model/records/secret.js'
@@ -154,16 +155,13 @@ class NamespaceMasks {
   }
 }
 
-/** True if a value was current during a use. Times also cover a rollout, and revisions a time that has stepped back. */
+/** True if a value was current during a use. The times cover a rollout, and the revisions a clock that stepped back. */
 function overlaps({ fromWallMs, untilWallMs, revisions }: SecretValue, use: Use): boolean {
   if (fromWallMs <= use.untilMs && untilWallMs >= use.fromMs) return true
   return revisions !== undefined && revisions[0] <= use.untilRevision && revisions[1] >= use.fromRevision
 }
 
 function cached<Made>(known: Map<string, Made>, key: string, sizeMax: number, make: () => Made): Made {
-  if (known.has(key)) return known.get(key) as Made
-  if (known.size >= sizeMax) known.clear()
-  const made = make()
-  known.set(key, made)
-  return made
+  if (!known.has(key) && known.size >= sizeMax) known.clear()
+  return getOrInsert(known, key, make)
 }

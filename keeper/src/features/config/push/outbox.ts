@@ -7,6 +7,7 @@ import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
 import { syntaxOf } from '../../../compiler/formats/syntax.js'
+import { pathOf } from '../../../model/process.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
 import type { EarlierFailure } from '../../../model/records/process.js'
 import { startOnlyText } from '../../../model/start-only.js'
@@ -80,10 +81,6 @@ export class Outbox implements RowConfigs {
     this.storeEpoch = this.pushEpoch = storeEpoch
     this.session = session
     this.support = support
-  }
-
-  get takesSelectors(): boolean {
-    return this.support.takesSelectors === true
   }
 
   /** True if a push of this stream may have had this store epoch. */
@@ -177,15 +174,9 @@ export class Outbox implements RowConfigs {
       const { window } = interest
       // A process that has nothing yet, or came after the change, gets the live value at once.
       if (!window || hash === '' || attachedAt >= window.startedAt) return 0
-      first = Math.min(first, window.startedAt + window.ms * this.#share())
+      first = Math.min(first, window.startedAt + window.ms * shareOf(pathOf(this.session.identity)))
     }
     return first
-  }
-
-  /** The process's fixed position in a delivery window, as a fraction of the window. */
-  #share(): number {
-    const { cluster, role, instance } = this.session.identity
-    return shareOf(`${cluster}/${role}/${instance}`)
   }
 
   /** The set of changes that the process lacks. Undefined while a delta or a spelling for it is being made. */
@@ -229,7 +220,7 @@ export class Outbox implements RowConfigs {
     const whole = dueTarget(group.target, revision)
     const due = whole.units && !this.support.takesUnits ? withoutUnits(whole) : whole
     const marked = this.isAllStartOnly ? withAllStartOnly(due) : due
-    // Without an agent, only a receipt tells a canary that a push has hung from one that is cut off.
+    // Without an agent, only a receipt distinguishes a canary that hangs on the push from one that is cut off.
     const { labels } = this.session
     const target = interest.isCanary(group, labels) && !(DEPLOYED_LABEL in labels) ? withReceipt(marked) : marked
     const leastRevision = isAhead ? Math.max(revision, runRevision) + 1 : 0
@@ -241,7 +232,7 @@ export class Outbox implements RowConfigs {
   #findStartOnly(subscription: Subscription, target: PushTarget): void {
     const find = this.support.findStartOnly
     if (!find || target.kind !== 'value') return
-    // A value that a new process has only named may be one from its disk, which the program has never read.
+    // A value that a new process has only listed may come from its disk, and the program may never have read it.
     const isInUse = subscription.hash !== '' && (subscription.push > 0 || subscription.isHeldInUse)
     const first = target.startOnly && isInUse ? (subscription.found?.first ?? subscription.hash) : undefined
     subscription.found = first === undefined ? undefined : { first, keys: find(first, target) }
@@ -334,7 +325,7 @@ export class Subscription implements Subscriber {
 
   get isWithheld(): boolean {
     const withheld = this.#withheld
-    // A process whose step of a rollout has not come would get the value from before its own.
+    // A process that the rollout has not reached would get a value that is older than its own.
     const isSamePublish = withheld?.modRevision === this.interest.modRevision || this.interest.rollout !== undefined
     return isSamePublish && withheld?.hash === this.group.target.hash
   }
@@ -350,7 +341,7 @@ export class Subscription implements Subscriber {
     return keys.length > 0 ? startOnlyText(keys) : undefined
   }
 
-  /** A mark asks for a restart. An unread file does not, so that restart is left to an operator. */
+  /** An agent restarts a process for a start-only key. The restart for an unread file is left to an operator. */
   get #restart(): Pick<LedgerEntry, 'reason' | 'restartBy' | 'taken'> | undefined {
     if (!this.#hasLiveValue || this.current) return undefined
     const isDeployed = DEPLOYED_LABEL in this.labels
@@ -373,13 +364,13 @@ export class Subscription implements Subscriber {
     return this.state === State.applied && this.runHash === this.group.target.hash && !this.#lacksUnits
   }
 
-  /** True if its hello said `rejected` beside a value that is live again. Only a push lets it answer for that value. */
+  /** True if its hello reported `rejected` with a value that is live again. Only a push lets it ack that value. */
   get hasOutdatedRefusal(): boolean {
     const { hash, revision } = this.group.target
     return this.state === State.rejected && this.push === 0 && this.runHash === hash && this.revision < revision
   }
 
-  /** The changed start-only keys that the process takes. Of a list that was cut, all count. */
+  /** The changed start-only keys that the process reads. If the list was truncated, all of them count. */
   get #changedAtStart(): readonly string[] {
     const { types, found } = this
     const keys = found?.keys ?? this.restartFor

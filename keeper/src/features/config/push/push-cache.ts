@@ -15,11 +15,12 @@ import {
   partsOfPush,
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
+import { getOrInsert } from '../../../base/maps.js'
 import type { BlobPiece } from '../../../store/types.js'
 import { ChunkFrames, type PushFrames } from './chunk-frames.js'
 import { DeltaJobs, type DeltaJobsOptions } from './delta-jobs.js'
 import type { Spellings } from './spellings.js'
-import type { Delta, PushTarget } from './target.js'
+import type { PushTarget } from './target.js'
 
 /** The length of the hash prefix that is sent as a checksum. A wrong value passes with a probability of 1 in 2^64. */
 const CHECK_BYTES = 8
@@ -122,13 +123,8 @@ export class PushCache {
     // `opened` is not in the store, so no delta can be computed for it.
     if (target.kind !== 'value' || target.opened || target.raised || baseHash === '') return target
     const sent = this.#deltas.from(baseHash, target)
-    return brief && sent?.delta ? this.#briefFormOf(sent, sent.delta) : sent
-  }
-
-  #briefFormOf(target: PushTarget, delta: Delta): PushTarget {
-    const known = this.#briefs.get(target) ?? { ...target, delta: { ...delta, brief: true } }
-    this.#briefs.set(target, known)
-    return known
+    const delta = brief && sent?.delta
+    return sent && delta ? getOrInsert(this.#briefs, sent, () => ({ ...sent, delta: { ...delta, brief: true } })) : sent
   }
 
   trim(): void {

@@ -14,7 +14,7 @@ import { type PushTarget, withSyntax } from './target.js'
 
 type Source = NonNullable<PushTarget['source']>
 
-/** This thread spends at most one part in so many of its time on spellings. */
+/** This thread spends at most 1 / `TIME_SHARE` of its time on spellings. */
 const TIME_SHARE = 4
 
 export class Spellings {
@@ -23,14 +23,14 @@ export class Spellings {
   readonly #clock: Clock
   /** The text of each syntax. It is absent for a config without a spelling. */
   readonly #made = new WeakMap<Source, { readonly syntax: string | undefined } | 'pending'>()
-  /** The thread's results by the hash of their target. They outlast its subscribers, because a job has none between two runs. */
+  /** The thread's results by the hash of their target. They outlive the subscribers, because a job has none between runs. */
   readonly #recent = new LRUCache<string, string>({
     maxSize: limits.spellingCacheChars,
     sizeCalculation: ({ length }) => length,
   })
   readonly #queue: { readonly source: Source; readonly job: SpellingJob; readonly hash: string }[] = []
   #worker: Worker | undefined
-  /** When the work on this thread so far fits its share. */
+  /** The time at which the work done on this thread is within its share again. */
   #paidAt = 0
 
   constructor(store: Pick<StoreReader, 'blob'>, clock: Clock) {

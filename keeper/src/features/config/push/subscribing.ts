@@ -40,10 +40,8 @@ export function subscribe(
     try {
       accepted.push(outbox.find(name) ?? add(options, outbox, name, held.get(name)))
     } catch (thrown) {
-      outcome.refused.push({
-        name: name.slice(0, options.limits.nameBytesMax),
-        status: statusOf(asKeeperError(thrown)),
-      })
+      const status = statusOf(asKeeperError(thrown))
+      outcome.refused.push({ name: name.slice(0, options.limits.nameBytesMax), status })
     }
   }
   onAdded()
@@ -53,7 +51,7 @@ export function subscribe(
 
 function classify(outcome: SubscribeOutcome, subscription: Subscription): void {
   const { interest, group, hash, outbox } = subscription
-  if (outbox.takesSelectors) outcome.selectors.push({ name: interest.name, labels: interest.selectors })
+  if (outbox.support.takesSelectors) outcome.selectors.push({ name: interest.name, labels: interest.selectors })
   const refusal = outbox.wouldRound(subscription)
     ? new KeeperError('E_UNSUPPORTED', `${interest.name}: ${wouldRoundReason}`)
     : group.target.refusal

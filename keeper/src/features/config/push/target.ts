@@ -54,7 +54,7 @@ export interface PushTarget {
   readonly delta?: Delta
   /** Why the value is missing: a secret cannot be decrypted. */
   readonly refusal?: KeeperError
-  /** Set on a copy for one process that is ahead of the keepers: the numbers under which that process takes it. */
+  /** Set on a copy for one process that is ahead of the keepers: the store epoch and revision that it is sent with. */
   readonly raised?: { readonly storeEpoch: number; readonly revision: number }
 }
 
@@ -79,28 +79,30 @@ export function lacks(hash: string, target: PushTarget): boolean {
 export const dueTarget = (target: PushTarget, revision: number): PushTarget =>
   revision >= target.revision && target.late ? target.late : target
 
-/** Gives each target one twin with `fields`, so that the processes of a role share its encoded bytes. */
-function twinsWith(fields: Partial<PushTarget>): (target: PushTarget) => PushTarget {
-  const twins = new WeakMap<PushTarget, PushTarget>()
-  return (target) => getOrInsert(twins, target, () => ({ ...target, ...fields }))
+/** Caches one copy of each target with `fields`, so that the processes of a role share its encoded bytes. */
+function copiesWith(fields: Partial<PushTarget>): (target: PushTarget) => PushTarget {
+  const copies = new WeakMap<PushTarget, PushTarget>()
+  return (target) => getOrInsert(copies, target, () => ({ ...target, ...fields }))
 }
 
 /** The target for a process that reads every key only at its start. */
-export const withAllStartOnly = twinsWith({ startOnly: ALL_KEYS })
+export const withAllStartOnly = copiesWith({ startOnly: ALL_KEYS })
 
-export const withReceipt = twinsWith({ wantsReceipt: true })
+export const withReceipt = copiesWith({ wantsReceipt: true })
 
-export const withoutUnits = twinsWith({ units: undefined })
+export const withoutUnits = copiesWith({ units: undefined })
 
 const unitsByRecord = new WeakMap<ConfigRecord, PushTarget['units']>()
 
 /** Reads the units from the stored schema, which the records of all releases have. */
 function unitsOf(record: ConfigRecord, store: Pick<StoreReader, 'blob'>): PushTarget['units'] {
-  if (record.schemaHash === undefined || unitsByRecord.has(record)) return unitsByRecord.get(record)
-  const schema = store.blob(record.schemaHash)
-  const text = schema ? unitGraph(parseJson(sourceText(schema)).value ?? null) : ''
-  unitsByRecord.set(record, text === '' ? undefined : { text, hash: sha256(encodeText(text)) })
-  return unitsByRecord.get(record)
+  const { schemaHash } = record
+  if (schemaHash === undefined) return undefined
+  return getOrInsert(unitsByRecord, record, () => {
+    const schema = store.blob(schemaHash)
+    const text = schema ? unitGraph(parseJson(sourceText(schema)).value ?? null) : ''
+    return text === '' ? undefined : { text, hash: sha256(encodeText(text)) }
+  })
 }
 
 const bySyntax = new WeakMap<PushTarget, Map<string, PushTarget>>()
@@ -108,8 +110,8 @@ const bySyntax = new WeakMap<PushTarget, Map<string, PushTarget>>()
 /** The target with another syntax. Processes that get the same one share a target, and so its encoded bytes. */
 export function withSyntax(target: PushTarget, syntax: string | undefined): PushTarget {
   if (syntax === undefined || syntax === target.syntax) return target
-  const twins = getOrInsert(bySyntax, target, () => new Map())
-  return getOrInsert(twins, syntax, () => ({ ...target, syntax }))
+  const copies = getOrInsert(bySyntax, target, () => new Map())
+  return getOrInsert(copies, syntax, () => ({ ...target, syntax }))
 }
 
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */
@@ -177,8 +179,8 @@ export function withSecrets(target: PushTarget, filled: Filled | undefined, secr
 }
 
 /**
- * The target for a client that writes files. White space after the JSON stands for the files that its spelling is made
- * of. So a new order or comment is another value for that client, in the push and in the ledger.
+ * The target for a client that writes files. White space after the JSON encodes a hash of the source files. So a new
+ * order or comment counts as another value for that client, in the push and in the ledger.
  */
 export function withSource(
   target: PushTarget,

@@ -190,7 +190,7 @@ export class ValueChanges {
     const frame = { subscribed: { selectors: [{ name: interest.name, labels: interest.selectors }] } }
     for (const { members } of interest.groups.values())
       for (const { outbox } of members)
-        if (outbox.takesSelectors && outbox.find(interest.name)) outbox.session.stream?.control(frame)
+        if (outbox.support.takesSelectors && outbox.find(interest.name)) outbox.session.stream?.control(frame)
   }
 
   /** Logs errors instead of throwing, so that a bad record or listener cannot stop the member from applying entries. */

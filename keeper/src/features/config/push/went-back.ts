@@ -60,13 +60,10 @@ export class WentBack {
   }
 
   #current(): Notice | undefined {
-    const notice = this.#notice
-    if (
-      notice &&
-      (this.#clock.monotonic() - notice.at > limits.wentBackShownMs ||
-        lastPublishRevision(this.#store) > notice.revision)
-    )
-      this.#notice = undefined
+    if (!this.#notice) return undefined
+    const { at, revision } = this.#notice
+    const isOver = this.#clock.monotonic() - at > limits.wentBackShownMs || lastPublishRevision(this.#store) > revision
+    if (isOver) this.#notice = undefined
     return this.#notice
   }
 }

@@ -14,9 +14,7 @@ const known = new WeakMap<Content, string>()
  * SHA-256, hex, of a config's content: audience, overlays, values, files and schema, without revisions. Cached for
  * each object, because unchanged configs stay the same objects.
  */
-export function digestOf(config: Content): string {
-  return getOrInsert(known, config, () => computeDigest(config))
-}
+export const digestOf = (config: Content): string => getOrInsert(known, config, () => computeDigest(config))
 
 function computeDigest(config: Content): string {
   const content = [

@@ -8,11 +8,19 @@ import { briefList } from '../../../base/brief-list.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { BRIDGE_CONFIG } from '../../../model/bridge.js'
-import { commitIdOf } from '../../../model/commits.js'
+import { commitIdOf, NAMES_DETAILED } from '../../../model/commits.js'
 import type { Stored } from '../../../model/read.js'
 import { ACCESS_CONFIG, principalOf } from '../../../model/records/access.js'
 import type { GitOrigin, PublishedTree, SourceRecord } from '../../../model/records/config.js'
-import { isOwnFile, prefixesOf, prefixOf, qualifierOf, type SourcesView, sourceOf } from '../../../model/sources.js'
+import {
+  isOwnFile,
+  prefixesOf,
+  prefixOf,
+  qualifierOf,
+  type SourcesView,
+  sourceOf,
+  UNNAMED_SOURCE,
+} from '../../../model/sources.js'
 import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
 
@@ -227,27 +235,48 @@ function stale(last: PublishedTree, how: string): KeeperError {
   const commit = last.gitCommit === '' ? '' : `, commit ${last.gitCommit.slice(0, 12)}`
   const since = new Date(last.wallMs).toISOString()
   const newer = `the newest came from ${last.place || 'elsewhere'} at ${since} by ${last.author}${commit}`
-  return new KeeperError('E_STALE_SOURCE', `this folder is older than what its source published: ${how}; ${newer}`, {
-    place: last.place,
-    author: last.author,
-    since,
-    gitCommit: last.gitCommit,
-  })
+  const details = { place: last.place, author: last.author, since, gitCommit: last.gitCommit }
+  const message = `this folder is older than what its source published: ${how}; ${newer}`
+  return new KeeperError('E_STALE_SOURCE', message, details)
 }
 
 /** The first config whose content in the folder equals an older revision. `claimed` maps config names to digests. */
 function outdatedName(view: PublishView, claimed: Readonly<Record<string, string>>) {
   for (const [name, digest] of Object.entries(claimed)) {
-    const older = view
-      // Leave out the last revision, because it is the live one.
-      .historyRevisions(name)
-      .slice(-1 - limits.staleRevisionsMax, -1)
-      .reverse()
-    const revision = older.find((one) => {
+    // Leave out the last revision, because it is the live one.
+    const older = view.historyRevisions(name).slice(-1 - limits.staleRevisionsMax, -1)
+    const revision = older.findLast((one) => {
       const config = view.historyAt(name, one)?.config
       return config && !config.removed && digestOf(config) === digest
     })
     if (revision !== undefined) return { name, revision }
   }
   return undefined
+}
+
+/**
+ * E_NOT_OWNER if a folder with the configs `names` would remove others, and nothing shows that they are its own. A source
+ * without `--source` is named by its path, which another team's folder may have too.
+ */
+export function foreignRemovals(
+  source: SourceRecord | undefined,
+  names: readonly string[],
+  options: PublishOptions,
+): KeeperError[] {
+  const { takeover, checkout, place = '', action, approved } = options
+  const [last] = source?.trees ?? []
+  // Between two checkouts, git's history decides.
+  const isKnown = takeover || approved || action === 'watch' || (checkout && last?.git)
+  if (!source || !last || isKnown || !options.source.startsWith(UNNAMED_SOURCE)) return []
+  const own = new Set(names.filter((name) => !isOwnFile(name)))
+  const before = Object.keys(source.published).filter((name) => !isOwnFile(name))
+  const removed = before.filter((name) => !own.has(name))
+  const prefixes = new Set(Array.from(own, prefixOf))
+  const isReplaced = removed.length === before.length || removed.some((name) => !prefixes.has(prefixOf(name)))
+  const adds = own.size > before.length - removed.length
+  const mayBeOthers = adds || options.author !== last.author
+  if (removed.length === 0 || (place === last.place && !(mayBeOthers && isReplaced))) return []
+  const message = `this folder would remove ${briefList(removed)}, which ${last.author} has published from ${last.place}. If that is another folder, give yours a name: --source NAME. If it is yours, add --takeover`
+  const details = { owner: options.source, author: last.author, names: removed.slice(0, NAMES_DETAILED) }
+  return [new KeeperError('E_NOT_OWNER', message, details)]
 }

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { storedFormatOf } from '../../../compiler/formats/parse.js'
 import { isOwnFormat, syntaxOf } from '../../../compiler/formats/syntax.js'
 import { essenceOf } from '../../../compiler/rewrite/essence.js'
@@ -39,8 +40,7 @@ export function respellingOf(before: ConfigRecord, after: ConfigRecord, blob: Bl
       before.keepsSource === after.keepsSource &&
       isDeepStrictEqual(filesOfVariant(before, old), filesOfVariant(after, variant))
     if (!known.has(id) && isUntouched()) return false
-    if (!known.has(id)) known.set(id, differs(old, variant))
-    return known.get(id) === true
+    return getOrInsert(known, id, () => differs(old, variant))
   }
 }
 

@@ -1,4 +1,5 @@
 import { sinceVersion } from '../../../base/cluster-versions.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { linesOf } from '../../../model/grants.js'
 import { readUnhealthy } from '../../../model/health.js'
 import { historyAt, historyRevisions, newestChangeSets, surplusChangeSets } from '../../../model/history.js'
@@ -13,11 +14,11 @@ import { secretsViewOf } from '../../../model/secret-writes.js'
 import { readShutOut } from '../../../model/shut-out.js'
 import { readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import type { Member } from '../../../node/types.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { contentOf } from './digest.js'
-import { liveDigests } from './live-digests.js'
 import { ProcessLabels } from './process-labels.js'
 import { respellingOf } from './respelling.js'
 
@@ -82,7 +83,7 @@ export function viewOf(
   }
 }
 
-/** Gives views that remember what each publish and plan reads of all processes and configs. */
+/** Gives views that cache the labels of all processes and the digests of all configs, which each plan reads. */
 export type Views = (namespace: string, nowMs: number) => PublishView
 
 export function rememberingViews(member: Member): Views {
@@ -92,5 +93,28 @@ export function rememberingViews(member: Member): Views {
     if (namespace !== DEFAULT_NAMESPACE) return viewOf(member.store, namespace, new ProcessLabels(), nowMs)
     known ??= { labels: new ProcessLabels().watch(member, namespace), content: liveDigests(member, namespace) }
     return { ...viewOf(member.store, namespace, known.labels, nowMs), content: known.content }
+  }
+}
+
+/**
+ * Returns a function that gives `contentOf` a live config. Each publish compares all configs of its folder, so it reads
+ * a record only once after its change. The watch lasts as long as the member.
+ */
+function liveDigests(
+  member: Pick<Member, 'onApplied' | 'onReplaced' | 'store'>,
+  namespace: string,
+): (name: string) => string {
+  const known = new Map<string, string>()
+  watchRecords(member, namespace, ['config'], ({ kind, path }) => {
+    if (kind === '') known.clear()
+    else known.delete(path)
+  })
+  return (name) => {
+    const digest = getOrInsert(known, name, () =>
+      contentOf(readRecord(member.store, namespace, 'config', name)?.record),
+    )
+    // A missing config is not cached, because a plan may name any config, and no change would ever remove its entry.
+    if (digest === '') known.delete(name)
+    return digest
   }
 }

@@ -9,6 +9,7 @@ import { revisionsNeededBy } from '../../../model/rollout/operating.js'
 import type { ConfigDraft } from '../../../model/rollout/staging.js'
 import { earlierMarks } from '../../../model/start-only.js'
 import type { Writes } from '../../../model/writes.js'
+import { unchanged } from '../../../model/writes.js'
 import type { PublishOptions, PublishView } from '../types.js'
 import { blobsOf } from './digest.js'
 
@@ -26,7 +27,7 @@ export function writeDrafts(
   const isBulk = drafts.length > BULK_CONFIGS
   for (const draft of drafts) writeDraft(writes, view, withDelivery(draft, options, staged), options, isBulk)
   if (isBulk) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
-  compareBlobs(writes, view, drafts)
+  compareHashes(writes, view, new Set(drafts.flatMap(({ record }) => blobsOf(record))), !isBulk)
   compareSecrets(writes, view, drafts)
   const { author, reason, wallMs, action, changeSet, undoes, alsoUndoes, isPart, secret, verdict } = options
   const names = drafts.filter(({ record }) => !record.removed).map(({ record }) => record.name)
@@ -53,32 +54,19 @@ export function writeDrafts(
   if (secret) return
   const all = [...names, ...removed]
   const text = publishedText(record, briefList(all))
-  const { source } = options
-  writes.addToTimeline(view.namespace, wallMs, {
-    kind: 'published',
-    text,
-    author,
-    reason,
-    source,
-    names: all,
-    changeSet,
-  })
+  const entry = { kind: 'published', text, author, reason, source: options.source, names: all, changeSet } as const
+  writes.addToTimeline(view.namespace, wallMs, entry)
 }
 
 /**
- * Adds transaction conditions: no referenced blob is about to be deleted and, for small change sets, each blob exists.
- * Throws E_CONFLICT while a blob is being deleted; the next attempt writes the blob again.
+ * Adds transaction conditions: none of these blobs is about to be deleted and, with `each`, each one exists. Throws
+ * E_CONFLICT while a blob is being deleted; the next attempt writes the blob again.
  */
-const compareBlobs = (writes: Writes, view: PublishView, drafts: readonly ConfigDraft[]): void =>
-  compareHashes(writes, view, new Set(drafts.flatMap(({ record }) => blobsOf(record))), drafts.length <= BULK_CONFIGS)
-
-/** As `compareBlobs`, for any hashes. `each` adds one condition for each blob. */
 export function compareHashes(writes: Writes, view: PublishView, hashes: ReadonlySet<string>, each: boolean): void {
   const pendingDeletes = view.pendingDeletes()
   const meeting = [...hashes].filter((hash) => pendingDeletes.hashes.has(hash))
   if (meeting.length > 0) throw new KeeperError('E_CONFLICT', 'a value of the change set is being deleted', { meeting })
-  const operand = pendingDeletes.modRevision
-  writes.compares.push({ target: 'modRevision', key: PENDING_DELETES_KEY, comparison: 'equal', operand })
+  writes.compares.push(unchanged(PENDING_DELETES_KEY, pendingDeletes))
   if (!each) return
   for (const hash of hashes) writes.compares.push({ target: 'blob', hash })
 }
@@ -89,14 +77,10 @@ function compareSecrets(writes: Writes, view: PublishView, drafts: readonly Conf
   for (const { record } of drafts) for (const { name } of record.secrets ?? []) users.set(name, record.name)
   const missing = [...users.keys()].filter((name) => !view.hasSecret(name)).sort()
   const [first = ''] = missing
-  if (missing.length > 0)
-    throw new KeeperError(
-      'E_SECRET_UNKNOWN',
-      `${users.get(first)} names the secret ${missing.join(', ')}, which is not there`,
-      {
-        missing,
-      },
-    )
+  if (missing.length > 0) {
+    const message = `${users.get(first)} names the secret ${missing.join(', ')}, which is not there`
+    throw new KeeperError('E_SECRET_UNKNOWN', message, { missing })
+  }
   for (const name of users.keys()) writes.expect(recordKey(view.namespace, 'secret', name), view.secret(name))
 }
 
@@ -109,7 +93,7 @@ function writeDraft(
 ): void {
   const { author, reason, wallMs } = options
   const { record, before, inPlaceOf } = draft
-  // No file has this content, so the hold must go on comparing the files with its edit.
+  // No file has this content, so it is recorded as an undo. The hold then keeps comparing the files with its edit.
   const action = inPlaceOf ? 'undo' : options.action
   const source = sourceText(options)
   const key = recordKey(view.namespace, 'config', record.name)

@@ -28,7 +28,7 @@ export function reviewConfig(
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
-  // No process reads a role file or the access file. The processes that it touches are listed under its base value, which comes first.
+  // No process reads a role file or the access file. So the touched processes are listed under the base value, which comes first.
   const isUnread = roleOfFile(record.name) !== undefined || record.name === ACCESS_CONFIG
   const concerned = [...touched, ...unchanged].sort((a, b) => (a.instance < b.instance ? -1 : 1))
   const transitions = transitionsOf(live, next, isUnread ? [] : concerned)

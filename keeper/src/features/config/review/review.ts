@@ -42,8 +42,31 @@ export function reviewPublish(
   const { plan, refusals } = againstLive ? planAgainstLive(view, output, options) : planAnyway(view, output, options)
   const stale = planned && staleness(view, planned, plan.drafts)
   const { blobs = output.blobs } = plan
+  const { touches } = plan
+  const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
+  const index = new ProcessIndex(sessions)
+  const byLabels = new Map(sessions.map((process) => [process.labels, process]))
+  const processOf = ({ labels }: Subject): ReviewedProcess =>
+    byLabels.get(labels) ?? { instance: nameOf(labels), labels, state: 'connected' }
+  const configs = plan.drafts.map((draft) => {
+    const { record, before } = draft
+    const touched = touches.byConfig.get(record.name)?.map(processOf) ?? []
+    const isTouched = new Set(touched)
+    const unchanged = index
+      .of(before?.record.removed ? undefined : before?.record.audience, record.removed ? undefined : record.audience)
+      .filter((one) => !isTouched.has(one) && hashFor(before?.record, one.labels) === hashFor(record, one.labels))
+    // A comparison keeps parsed values, so each config gets its own.
+    const comparison = comparisonOf({ fresh: blobs, stored: view })
+    return reviewConfig(draft, comparison, { touched, unchanged }, record.name === wholeOf)
+  })
   return {
-    ...reviewDrafts(view, plan, { blobs }, processes, nameOf, wholeOf),
+    revision: view.revision,
+    configs,
+    records: plan.drafts.map(({ record }) => record),
+    touches: touchGroupsOf(touches),
+    processes: plan.drafts.length > 0 ? touches.total : sessions.length,
+    affected: touches.touched.length,
+    unknown: touches.touched.filter(({ subject }) => byLabels.get(subject.labels)?.state === 'unknown').length,
     blobs,
     refusals: stale ? [...refusals, stale] : refusals,
     operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
@@ -73,44 +96,4 @@ function planAgainstLive(view: PublishView, output: CompileOutput, options: Publ
   const release = output.configs.map(({ name }) => name).filter((name) => view.hold(name) !== undefined)
   const plan = planChangeSet(view, output, undefined, { ...options, takeover: true, release })
   return { plan, refusals: plan.problems }
-}
-
-function reviewDrafts(
-  view: PublishView,
-  plan: ChangeSetPlan,
-  output: Pick<CompileOutput, 'blobs'>,
-  processes: readonly ReviewedProcess[],
-  nameOf: (labels: ReviewedProcess['labels']) => string,
-  wholeOf: string | undefined,
-): Omit<Review, 'blobs' | 'refusals' | 'operations' | 'holds' | 'files' | 'guards' | 'rollouts'> {
-  const { touches } = plan
-  const sessions = processes.filter(({ labels }) => `${labels.cluster}/${labels.role}` !== AGENT_ROLE)
-  const index = new ProcessIndex(sessions)
-  const byLabels = new Map(sessions.map((process) => [process.labels, process]))
-  const processOf = ({ labels }: Subject): ReviewedProcess =>
-    byLabels.get(labels) ?? { instance: nameOf(labels), labels, state: 'connected' }
-  const configs = plan.drafts.map((draft) => {
-    const { record, before } = draft
-    const touched = touches.byConfig.get(record.name)?.map(processOf) ?? []
-    const isTouched = new Set(touched)
-    const unchanged = index
-      .of(before?.record.removed ? undefined : before?.record.audience, record.removed ? undefined : record.audience)
-      .filter((one) => !isTouched.has(one) && hashFor(before?.record, one.labels) === hashFor(record, one.labels))
-    // A comparison keeps parsed values, so each config gets its own.
-    return reviewConfig(
-      draft,
-      comparisonOf({ fresh: output.blobs, stored: view }),
-      { touched, unchanged },
-      record.name === wholeOf,
-    )
-  })
-  return {
-    revision: view.revision,
-    configs,
-    records: plan.drafts.map(({ record }) => record),
-    touches: touchGroupsOf(touches),
-    processes: plan.drafts.length > 0 ? touches.total : sessions.length,
-    affected: touches.touched.length,
-    unknown: touches.touched.filter(({ subject }) => byLabels.get(subject.labels)?.state === 'unknown').length,
-  }
 }

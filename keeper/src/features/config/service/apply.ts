@@ -14,7 +14,7 @@ import { limits } from '../../../base/limits.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
 import { reasonFor } from '../../../model/revert-reasons.js'
-import { wireRollout } from '../../../model/rollout/planned.js'
+
 import { type Rollout, readRollout } from '../../../model/rollout/record.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
@@ -29,7 +29,7 @@ import { checkCluster, publishRequest, requireDirectory } from './publish-reques
 import { gather } from './tree-gatherer.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { type Differ, differFor } from './wire-difference.js'
-import { wireTouches } from './wire-touches.js'
+import { wireRollout, wireTouches } from './wire-touches.js'
 
 /**
  * Publishes the directory and sends the result. If the client asked to wait, it then sends ledger views until enough
@@ -56,9 +56,8 @@ async function gatheredAndPublished(
   caller: Caller,
 ): Promise<{ header: ApplyHeader__Output; result: WirePublishResult }> {
   const { header, tree } = await gather(requests, { parts: context.parts, principal: caller.principal, sink })
-  if (!(header.waitShare >= 0 && header.waitShare <= 1)) {
+  if (!(header.waitShare >= 0 && header.waitShare <= 1))
     throw invalidArgument(`wait_share is a share between 0 and 1, not ${header.waitShare}`)
-  }
   const namespace = header.namespace || DEFAULT_NAMESPACE
   // Read before the compile, because a takeover may take only from the sources that were owners at the request.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
@@ -194,11 +193,10 @@ async function follow(
     for (;;) {
       const entries = await context.push.cluster.query({ namespace, names })
       const rollout = readRollout(context.member.store, namespace, changeSet)
-      if (rollout?.record.ended?.as === 'reverted')
-        throw new KeeperError(
-          'E_MOVED',
-          `the rollout went back: ${reasonFor(rights, context.member.store, rollout.record.ended)}`,
-        )
+      if (rollout?.record.ended?.as === 'reverted') {
+        const reason = reasonFor(rights, context.member.store, rollout.record.ended)
+        throw new KeeperError('E_MOVED', `the rollout went back: ${reason}`)
+      }
       if (rollout?.record.undone) throw new KeeperError('E_MOVED', 'a part of the change set was undone')
       // A process that the rollout has not reached is current in the ledger, but does not have the change yet.
       const rows = entries.rows.map((row) =>

@@ -1,14 +1,22 @@
-import type { ChangesHandlers, PublishResult, RollbackRequest__Output, UndoRequest__Output } from '@keeper/proto'
+import type {
+  ChangesHandlers,
+  EndWaveRequest__Output,
+  PublishResult,
+  RollbackRequest__Output,
+  UndoRequest__Output,
+} from '@keeper/proto'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { answerOf } from '../../../model/answers.js'
 import { newestEntries } from '../../../model/history.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { isOwnFile } from '../../../model/sources.js'
 import { checkedWaveId } from '../../../model/waves.js'
+import { transact } from '../../../runtime/transact.js'
 import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
-import { findChangeSet, isUndo, newestOfName } from '../plan/find-change-set.js'
+import { findChangeSet, isUndo, namesOf, newestOfName } from '../plan/find-change-set.js'
 import { deliveredUsersOf } from '../plan/secret-change.js'
 import { takenBackAt, wentBackBy } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
@@ -16,7 +24,6 @@ import type { UndoRequest } from '../requests.js'
 import { wireResult } from './apply.js'
 import { rollbackFromWire } from './configs-service.js'
 import { changeSetView } from './control-service.js'
-import { endWave } from './end-wave.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
@@ -33,13 +40,8 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     Undo: calls.unary((request, caller) => undo(context, request, caller, {})),
     FindChangeSet: calls.unary(async (request, caller) => {
       // The check returns the id to use. An empty id stands for the newest change set that the caller may see.
-      const id = await requireChangeSet(
-        context,
-        caller,
-        ['undo', 'read'],
-        { ...request, id: request.changeSet },
-        'if-named',
-      )
+      const asked = { ...request, id: request.changeSet }
+      const id = await requireChangeSet(context, caller, ['undo', 'read'], asked, 'if-named')
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
@@ -48,12 +50,9 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       const found = findChangeSet(visible, id)
       if (request.changeSet === '') requireNoNewerSecret(caller.rights, view, found)
       const open = new Set(found.open)
+      const isOpen = (name: string): boolean => open.has(name)
       const { names = [], removed = [], ...rest } = changeSetView(found)
-      const set = {
-        ...rest,
-        names: names.filter((name) => open.has(name)),
-        removed: removed.filter((name) => open.has(name)),
-      }
+      const set = { ...rest, names: names.filter(isOpen), removed: removed.filter(isOpen) }
       const { secret } = found.record
       const secretUsers = secret ? deliveredUsersOf(view, secret.name).map(({ record }) => record.name) : []
       const afterUndo = newest !== undefined && isUndo(newest.record)
@@ -70,12 +69,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       return { ...result, ...(back && { wentBack: changeSetView(back) }) }
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
-    PlanRollback: calls.unary(async (request, caller) => {
-      return wireResult(
-        await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), dryRun: true }),
-        caller.rights,
-      )
-    }),
+    PlanRollback: calls.unary((request, caller) => rollback(context, request, caller, { dryRun: true })),
     GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
       undo(context, required('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
     ),
@@ -86,22 +80,18 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
         only: name,
       }),
     ),
-    GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
-      const request = required('rollback', rollback)
-      const affected = affectedLimit(maxAffected)
-      return wireResult(
-        await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), affected, dryRun }),
-        caller.rights,
-      )
-    }),
+    GuardedRollback: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
+      rollback(context, required('rollback', request.rollback), caller, {
+        affected: affectedLimit(maxAffected),
+        dryRun,
+      }),
+    ),
     EndWave: calls.unary((request, caller) => endWave(context, request, caller).then(() => ({}))),
     Diff: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return diff(context, request, caller)
     }),
-    Files: calls.serverStream((request, sink, caller) => {
-      return sendFiles(context, request, sink, caller)
-    }),
+    Files: calls.serverStream((request, sink, caller) => sendFiles(context, request, sink, caller)),
     Explain: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return explain(context, request, caller.rights)
@@ -120,6 +110,16 @@ function required<Request extends UndoRequest__Output | RollbackRequest__Output>
   throw invalidArgument(`${field} is missing`)
 }
 
+async function rollback(
+  context: ConfigContext,
+  wire: RollbackRequest__Output,
+  caller: Caller,
+  how: Pick<UndoRequest, 'affected' | 'dryRun'>,
+): Promise<PublishResult> {
+  const request = { ...rollbackFromWire(context, wire, caller), ...how }
+  return wireResult(await context.publisher.rollback(request), caller.rights)
+}
+
 async function undo(
   context: ConfigContext,
   { namespace, changeSet: id, author, reason, spreadMs, takeBackId }: UndoRequest__Output,
@@ -131,10 +131,8 @@ async function undo(
   await requireMeant(context, namespace || DEFAULT_NAMESPACE, id, caller)
   const who = { author: author || caller.principal, reason, ...requesterOf(caller) }
   const ownId = takeBackId === '' ? {} : { takeBackId: checkedWaveId(takeBackId) }
-  return wireResult(
-    await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how, ...ownId }),
-    caller.rights,
-  )
+  const request = { namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how, ...ownId }
+  return wireResult(await context.publisher.undo(request), caller.rights)
 }
 
 /**
@@ -165,4 +163,24 @@ function atMost(max: number): (caller: ChangeRequester, run: () => Promise<void>
   const running = new Shares()
   const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being planned already`)
   return ({ principal }, run) => running.run(principal, max, tooMany, run)
+}
+
+/** Changes.EndWave, for a client that may publish the change. Rejects with E_NOT_FOUND. */
+async function endWave(
+  context: ConfigContext,
+  request: EndWaveRequest__Output,
+  { principal, rights }: Caller,
+): Promise<void> {
+  const namespace = request.namespace || DEFAULT_NAMESPACE
+  const id = checkedWaveId(request.changeSet)
+  await transact(context, { principal, namespace }, (tx) => {
+    const { record } = findChangeSet(visibleTo(rights, viewOf(tx.store, namespace)), id)
+    const secret = record.secret && `secret:${record.secret.name}`
+    if (secret && !rights.may('write', secret)) rights.require('publish', secret)
+    if (!secret && !namesOf(record).every((name) => isOwnFile(name) || rights.may('publish', name)))
+      throw rights.refused(
+        new KeeperError('E_PERMISSION', `${principal} lacks the permission publish on a config of ${id}`),
+      )
+    if (!tx.get('wave', record.id)) tx.set('wave', record.id, { v: 1, endedWallMs: tx.wallMs })
+  })
 }

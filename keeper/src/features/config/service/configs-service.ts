@@ -22,8 +22,7 @@ import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { isOwnFile } from '../../../model/sources.js'
-import { shownVerdict } from '../../../model/verdict/shown.js'
-import { unprovenRevisions } from '../../../model/verdict/told.js'
+import { shownVerdict, unprovenRevisions } from '../../../model/verdict/read.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
@@ -57,9 +56,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { configs: await list(context, request.namespace || DEFAULT_NAMESPACE, request.prefix, caller) }
     }),
-    Watch: calls.serverStream((request, sink, caller) => {
-      return watchConfig(context, request, sink, caller)
-    }),
+    Watch: calls.serverStream((request, sink, caller) => watchConfig(context, request, sink, caller)),
     History: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { ...(await history(context, request, caller)), oldSinceMs }
@@ -82,9 +79,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
           : []
       return { ...view, oldSinceMs, unbridged, lostWith: lost.filter((name) => caller.rights.may('read', name)) }
     }),
-    WatchLedger: calls.serverStream(async (request, sink, caller) => {
-      await watchLedger(context, request, sink, caller)
-    }),
+    WatchLedger: calls.serverStream((request, sink, caller) => watchLedger(context, request, sink, caller)),
   }
 }
 
@@ -237,9 +232,8 @@ async function watchConfig(
   sink: Sink<ConfigView>,
   { signal, rights }: Caller,
 ): Promise<void> {
-  if (uint('revision', request.revision) > 0 || request.stepsBack > 0) {
+  if (uint('revision', request.revision) > 0 || request.stepsBack > 0)
     throw invalidArgument('a watch begins with what is live: no revision, no steps back')
-  }
   const { member } = context
   const namespace = request.namespace || DEFAULT_NAMESPACE
   await member.linearizableRead({ signal })

@@ -15,7 +15,7 @@ import { isRestored } from '../../../model/rollout/staging.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { isFromFiles, isOwnFile, plainName } from '../../../model/sources.js'
 import { touchGroupsOf } from '../../../model/touches.js'
-import { shownVerdict } from '../../../model/verdict/shown.js'
+import { shownVerdict } from '../../../model/verdict/read.js'
 import { checkedWaveId } from '../../../model/waves.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
@@ -114,17 +114,9 @@ async function approveAhead(
   })
 }
 
-const decisionRequestOf = (
-  { namespace, id, author, reason, stop }: VerdictRequest__Output,
-  caller: ChangeRequester,
-) => ({
-  namespace,
-  id,
-  stop,
-  author: author || caller.principal,
-  reason,
-  ...requesterOf(caller),
-})
+function decisionRequestOf({ namespace, id, author, reason, stop }: VerdictRequest__Output, caller: ChangeRequester) {
+  return { namespace, id, stop, author: author || caller.principal, reason, ...requesterOf(caller) }
+}
 
 /** Lists all parked change sets if `id` is empty. Otherwise it returns that one change set, with its deltas. */
 async function pending(
@@ -139,14 +131,9 @@ async function pending(
   const plan = pendingPlan(view, record)
   const touches = wireTouches(touchGroupsOf(plan.touches), rights)
   const set = pendingSet(view, record)
-  return [
-    {
-      ...set,
-      deltas: await wireDeltas(plan.deltas, differFor(rights, { size: wholeDiff ? 'whole' : 'response' })),
-      touches,
-      filesDigest: record.intervention ? '' : filesDigestOf(record.source, parkedConfigs(view, record)),
-    },
-  ]
+  const deltas = await wireDeltas(plan.deltas, differFor(rights, { size: wholeDiff ? 'whole' : 'response' }))
+  const filesDigest = record.intervention ? '' : filesDigestOf(record.source, parkedConfigs(view, record))
+  return [{ ...set, deltas, touches, filesDigest }]
 }
 
 const pendingSet = (view: PublishView, record: PendingRecord): PendingSet => ({

@@ -66,9 +66,8 @@ export function effective(store: StoreReader, which: ConfigVersion, viewer: View
   const isNewest = which.revision === 0 && which.stepsBack === 0
   const { record, revision } = isNewest ? recordFor(store, which, viewer) : recordAt(store, which)
   if (record.removed) return { revision, hash: '', removed: true, overlays: [], namesSecrets: false }
-  if (viewer && !inAudience(record.audience, viewer)) {
+  if (viewer && !inAudience(record.audience, viewer))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${which.name} is not meant for a process with these labels`)
-  }
   const variant = viewer ? variantFor(record, viewer) : record.variants[0]
   return {
     // A variant's revision is 0 if the variant got its value in this very record.

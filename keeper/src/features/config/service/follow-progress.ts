@@ -4,10 +4,10 @@ import type { Unbridged } from '../../../model/bridge.js'
 import { pathOf, roleOf } from '../../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { roleFileName } from '../../../model/role.js'
-import type { Told } from '../../../model/verdict/examination.js'
+import type { VerdictView } from '../../../model/verdict/examination.js'
 import { idleMetricsOf } from '../../../model/verdict/outcome.js'
+import { rolloutAt } from '../../../model/verdict/read.js'
 import type { Settled } from '../../../model/verdict/settled.js'
-import { rolloutAt } from '../../../model/verdict/told.js'
 import { type LedgerStatus, worse } from '../../../session/ledger-status.js'
 import type { Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
@@ -44,7 +44,7 @@ export interface FollowProgress extends Pick<LedgerSummary, 'missing' | 'refused
   /** True if processes were sick before the change, and none is well with it yet. */
   readonly awaitsCure: boolean
   readonly isRollingOut: boolean
-  readonly verdict?: Told | undefined
+  readonly verdict?: VerdictView | undefined
   /** True if only the verdict can end the wait. */
   readonly awaitsVerdict?: boolean
   /** Too many processes refused the change for the goal to be reached. */
@@ -127,8 +127,8 @@ function rolesUnknown(unsettled: FollowProgress['unsettled'], counted: ReadonlyM
 
 /**
  * Decides whether the goal is reached or out of reach. A share is never reached during a burst of joins, because those
- * processes have no rows yet, and may run old values. The `unchanged` processes prove nothing, so they only make up for
- * a count that exceeds the touched `processes`.
+ * processes have no rows yet, and may run old values. The `unchanged` processes prove nothing, so they count only towards
+ * a `count` that exceeds the touched `processes`.
  */
 function reachOf(
   { share, count }: Goal,

@@ -6,7 +6,7 @@ function halfWith(...processes) {
   const judging = {
     goal: { share: 0.5, count: 0, selector: {} },
     settling: { verdict: () => ({ is: 'pending', cause: 'arriving', reason: '', role: '' }) },
-    hearing: { leader: { watches: {} } },
+    assessment: { leader: { watches: {} } },
   }
   return withVerdict(
     { processes, enough: true, cannotSucceed: false, unbridged: [], refusedOutside: [] } as never,

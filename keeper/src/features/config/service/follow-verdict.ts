@@ -1,34 +1,34 @@
 /** Lets the stored verdict end a wait. */
 
-import type { Told } from '../../../model/verdict/examination.js'
+import type { VerdictView } from '../../../model/verdict/examination.js'
 import { isMajority } from '../../../model/verdict/goal.js'
 import type { FollowProgress, Goal } from './follow-progress.js'
 import { isRefusal } from './followed-ledger.js'
-import type { Hearing, SettlingProcesses } from './settling.js'
+import type { Assessment, SettlingProcesses } from './settling.js'
 
 interface Judging {
   readonly goal: Goal
   readonly settling: SettlingProcesses
-  readonly hearing: Hearing
+  readonly assessment: Assessment
   readonly isOneView: boolean
 }
 
-/** Waves must not go on from a site whose keepers cannot watch. */
-const unwatched: Told = {
+/** The verdict during an upgrade. Waves must not continue from a site whose keepers cannot watch. */
+const unwatched: VerdictView = {
   is: 'inconclusive',
   cause: 'blocked',
   role: '',
   reason: 'no keeper has watched it: finish the upgrade of the keepers, and run the command again',
 }
 
-/** Lets the stored verdict decide, so that no wait says anything else. `before` is the previous view. */
+/** Applies the stored verdict, so that no wait contradicts it. `before` is the previous view. */
 export function withVerdict(
   seen: FollowProgress,
   before: FollowProgress | undefined,
-  { goal, settling, hearing, isOneView }: Judging,
+  { goal, settling, assessment, isOneView }: Judging,
 ): FollowProgress {
   const isPartial = goal.count > 0 || goal.share < 1
-  const stored = settling.verdict(hearing, isPartial && seen.enough && !isMajority(goal))
+  const stored = settling.verdict(assessment, isPartial && seen.enough && !isMajority(goal))
   // A change set from before the upgrade has no record, so its counts decide.
   if (!stored) return { ...seen, verdict: isOneView && !settling.storesVerdicts ? unwatched : undefined }
   const { is, fate, tally } = stored
@@ -37,16 +37,16 @@ export function withVerdict(
     const last = fate === 'went-back' ? withoutChange(before ?? seen, stored, !before) : seen
     return { ...last, verdict: stored, enough: false, cannotSucceed: true }
   }
-  // A goal below all processes does without the doubtful ones, once another is well with the change.
+  // A goal below all processes ignores the inconclusive ones, once another process is well with the change.
   const isWaived =
     is === 'inconclusive' && isPartial && seen.isEnoughWithSilent && !!tally?.changedWell && stored.cause !== 'harm'
   const verdict = withBridge(isWaived ? { ...stored, is: 'good', cause: 'proven' } : stored, seen)
   if (verdict.is === 'inconclusive') return { ...seen, verdict, enough: false, cannotSucceed: !seen.isRollingOut }
   if (verdict.is !== 'pending') return { ...seen, verdict }
-  // Failures end the wait only by their verdict, because the keepers may be about to take the change back.
-  // The leader says `watching` once it has the first counts of requests, and they look well.
-  const awaitsCounts = hearing.countsErrors && !isPartial && verdict.cause !== 'watching'
-  const isAwaited = hearing.isHarming || seen.awaitsCure || awaitsCounts || hasRefusal(seen, hearing)
+  // Only the verdict on a failure ends the wait, because the keepers may be about to take the change back.
+  // The cause becomes `watching` once the leader has the first request counts, and they look fine.
+  const awaitsCounts = assessment.countsErrors && !isPartial && verdict.cause !== 'watching'
+  const isAwaited = assessment.isHarming || seen.awaitsCure || awaitsCounts || hasRefusal(seen, assessment)
   return {
     ...seen,
     verdict,
@@ -57,13 +57,13 @@ export function withVerdict(
 }
 
 /** The failure of a process that was sick before takes nothing back. */
-function hasRefusal({ processes, refusedOutside }: FollowProgress, { leader }: Hearing): boolean {
+function hasRefusal({ processes, refusedOutside }: FollowProgress, { leader }: Assessment): boolean {
   const sick = new Set(Object.values(leader.watches).flatMap((one) => one?.sick ?? []))
   return processes.some(isRefusal) || refusedOutside.some((path) => !sick.has(path))
 }
 
 /** No watch sees the nodes of the ZooKeeper bridge. */
-function withBridge(verdict: Told, { unbridged }: FollowProgress): Told {
+function withBridge(verdict: VerdictView, { unbridged }: FollowProgress): VerdictView {
   const node = unbridged.find(({ failed }) => failed) ?? unbridged[0]
   if (!node) return verdict
   const reason = `ZooKeeper's clients lack ${node.name}`
@@ -71,8 +71,8 @@ function withBridge(verdict: Told, { unbridged }: FollowProgress): Told {
   return verdict.is === 'good' ? { ...verdict, is: 'pending', cause: 'arriving', reason } : verdict
 }
 
-/** The counts of a change that has gone back. `isLate`: the ledger knows nothing of it any more. */
-function withoutChange(seen: FollowProgress, { cause }: Told, isLate: boolean): FollowProgress {
+/** The counts of a change that has gone back. `isLate`: the ledger no longer has rows of that change. */
+function withoutChange(seen: FollowProgress, { cause }: VerdictView, isLate: boolean): FollowProgress {
   const unsettled = seen.unsettled.flatMap(([path, one]): FollowProgress['unsettled'] =>
     one.is === 'coming' ? [] : [[path, one.is === 'failing' ? { ...one, is: 'broken' } : one]],
   )

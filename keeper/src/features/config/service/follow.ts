@@ -16,7 +16,7 @@ import { type FollowProgress, type Goal, progressOf } from './follow-progress.js
 import { withVerdict } from './follow-verdict.js'
 import { type Row, readLedger } from './followed-ledger.js'
 import { rowOf } from './ledger-view.js'
-import { type Hearing, SettlingProcesses } from './settling.js'
+import { type Assessment, SettlingProcesses } from './settling.js'
 
 export async function followChange(
   context: ConfigContext,
@@ -49,15 +49,15 @@ export async function followChange(
       const leftMs = isOneView ? 0 : Math.max(0, endsAt - clock.monotonic())
       const holdMs = Math.min(leftMs, Math.max(limits.waitHealthMs, before ? 0 : pushMs))
       const ledger = await readLedger(context, wanted, { holdMs, mayLack })
-      const progressBy = (hearing: Hearing | undefined): FollowProgress => {
-        const counted = progressOf(context, wanted, ledger, hearing?.settled)
-        return settling && hearing
-          ? withVerdict(counted, before, { goal: wanted, settling, hearing, isOneView })
+      const progressBy = (assessment: Assessment | undefined): FollowProgress => {
+        const counted = progressOf(context, wanted, ledger, assessment?.settled)
+        return settling && assessment
+          ? withVerdict(counted, before, { goal: wanted, settling, assessment, isOneView })
           : counted
       }
-      // A recent look at the processes may show progress, but only a fresh one ends the wait.
+      // A cached check of the processes may show progress, but only a fresh one ends the wait.
       const recent = settling?.recent && progressBy(settling.recent)
-      const view = recent && !isOver(recent) ? recent : progressBy(await settling?.hear(ledger.readers))
+      const view = recent && !isOver(recent) ? recent : progressBy(await settling?.assess(ledger.readers))
       const over = isOver(view)
       const troubled = (over && (await settling?.troubled())) || []
       sink.send({
@@ -92,14 +92,8 @@ function goalOf(request: FollowRequest__Output): Goal {
   const { share, count, names, selector } = request
   if (!(share >= 0 && share <= 1)) throw invalidArgument(`share is between 0 and 1, not ${share}`)
   if (names.length === 0) throw invalidArgument('name the configs to follow')
-  return {
-    namespace: request.namespace || DEFAULT_NAMESPACE,
-    revision: uint('revision', request.revision),
-    names,
-    selector,
-    share,
-    count,
-  }
+  const namespace = request.namespace || DEFAULT_NAMESPACE
+  return { namespace, revision: uint('revision', request.revision), names, selector, share, count }
 }
 
 /** Waits until this member applied the change set, so its store has the wanted values. */
@@ -116,6 +110,7 @@ function wireView(
 ): FollowView {
   const count = (status: LedgerStatus) => processes.filter((one) => one === status).length
   const waiting = count('waiting')
+  const wireRow = ({ entry, status }: Row): LedgerRow => rowOf(entry, status, context.hub.nameOf(entry.member))
   return {
     processes: processes.length,
     applied: count('applied'),
@@ -133,7 +128,7 @@ function wireView(
     ended,
     enough,
     unbridged: unbridged.slice(0, limits.followMissingMax),
-    missing: ended ? missing.slice(0, limits.followMissingMax).map((row) => wireRow(context, row)) : [],
+    missing: ended ? missing.slice(0, limits.followMissingMax).map(wireRow) : [],
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
     revision: context.member.store.revision('system'),
   }
@@ -168,6 +163,3 @@ function wireSettling(
     unknownRoles: [...unknownRoles],
   }
 }
-
-const wireRow = (context: ConfigContext, { entry, status }: Row): LedgerRow =>
-  rowOf(entry, status, context.hub.nameOf(entry.member))

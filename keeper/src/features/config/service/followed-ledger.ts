@@ -109,7 +109,7 @@ const deliveries: Partial<Record<LedgerStatus, Delivery['state']>> = {
   'needs restart': 'restart',
 }
 
-/** `isRestored`: the keepers that are lost may have sent the change to a process that nobody has heard since. */
+/** `isRestored`: the keepers before a restore may have sent the change to a process that has not reported since. */
 function deliveryIn(row: Row | undefined, isRestored: boolean): Delivery {
   if (!row) return readsNone
   const { status, entry } = row
@@ -118,11 +118,8 @@ function deliveryIn(row: Row | undefined, isRestored: boolean): Delivery {
   if (!isRefusal(status))
     return { state: deliveries[status] ?? 'due', isUnsent: status === 'unknown' ? !isRestored : entry.lacking === true }
   const hasFailed = status === 'failed'
-  return {
-    state: 'refused',
-    hasFailed,
-    refusal: `${hasFailed ? 'failed on' : 'refused'} ${entry.name}: ${entry.reason}`,
-  }
+  const refusal = `${hasFailed ? 'failed on' : 'refused'} ${entry.name}: ${entry.reason}`
+  return { state: 'refused', hasFailed, refusal }
 }
 
 export const isRefusal = (status: string): boolean => status === 'rejected' || status === 'failed'

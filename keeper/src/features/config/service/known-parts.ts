@@ -1,4 +1,4 @@
-/** The parts of directories that clients have sent to this member. Without them, a client only has to send more. */
+/** Caches the parts of directories that clients have sent to this member. On a miss, a client sends the part again. */
 
 import { LRUCache } from 'lru-cache'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
@@ -17,7 +17,7 @@ const sizeOf = (part: Part): number =>
 
 /** One request's use of the known parts. */
 export interface PartsOffer {
-  /** The files that need not come. */
+  /** The files that the client need not send. */
   readonly known: Part
   /** The numbers of the other parts. */
   readonly lacking: number[]

@@ -2,7 +2,6 @@
 
 import type {
   DiffRequest__Output,
-  EditHeader__Output,
   EditRequest__Output,
   FilesRequest__Output,
   PlannedConfig,
@@ -29,7 +28,7 @@ import type { PublishView } from '../types.js'
 import { refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
-import { affectedLimit, type ChangeRequester, requesterOf, spreadOf } from './publish-request.js'
+import { affectedLimit, requesterOf, spreadOf } from './publish-request.js'
 import { gather } from './tree-gatherer.js'
 import { differFor } from './wire-difference.js'
 
@@ -55,11 +54,10 @@ export async function sendFiles(
       // An empty list of names means all configs, and an empty `source` means all sources.
       (asked.size === 0 || asked.has(config)) && (source === '' || source === itsSource) && rights.may('read', config),
   )
-  if (source !== '' && files.length === 0)
-    throw new KeeperError(
-      'E_NOT_FOUND',
-      `no source ${source} has a config that you may read: \`keeper status\` lists the sources`,
-    )
+  if (source !== '' && files.length === 0) {
+    const message = `no source ${source} has a config that you may read: \`keeper status\` lists the sources`
+    throw new KeeperError('E_NOT_FOUND', message)
+  }
   for (const file of files) {
     // An empty file is sent too, as one empty piece.
     for (let at = 0; at === 0 || at < file.bytes.length; at += limits.blobChunkBytes) {
@@ -137,7 +135,15 @@ export async function edit(
   if (files.length === 0) throw invalidArgument('an edit without a file')
   let output: CompileOutput | undefined
   const request: EditRequest = {
-    ...editOf(header, caller),
+    namespace: header.namespace,
+    name: header.name,
+    baseRevision: uint('base_revision', header.baseRevision),
+    author: header.author || caller.principal,
+    reason: header.reason,
+    dryRun: header.dryRun,
+    spreadMs: spreadOf(header.spreadMs),
+    affected: affectedLimit(header.maxAffected),
+    ...requesterOf(caller),
     files,
     compile: (tree) => context.compiler.compile(tree, { isUrgent: true }),
     onCompiled(compiled) {
@@ -152,15 +158,3 @@ export async function edit(
     sink.send({ ok: false, changed: false, diagnostics, status: wireStatus(error) })
   }
 }
-
-const editOf = (header: EditHeader__Output, caller: ChangeRequester) => ({
-  namespace: header.namespace,
-  name: header.name,
-  baseRevision: uint('base_revision', header.baseRevision),
-  author: header.author || caller.principal,
-  reason: header.reason,
-  dryRun: header.dryRun,
-  spreadMs: spreadOf(header.spreadMs),
-  affected: affectedLimit(header.maxAffected),
-  ...requesterOf(caller),
-})

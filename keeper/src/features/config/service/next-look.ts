@@ -1,6 +1,6 @@
 import type { CancelTimer, Clock } from '../../../base/clock.js'
 
-/** When a wait looks at the health of its processes again. Each reason to look can only bring that forward. */
+/** The timer for a wait's next check of its processes' health. A call of `after` can only make it earlier. */
 export class NextLook {
   readonly #clock: Clock
   readonly #wake: () => void

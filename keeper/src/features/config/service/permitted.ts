@@ -91,13 +91,8 @@ export function requireNoNewerSecret(rights: Rights, view: PublishView, { record
   const isSeen = secretsSeenBy(rights, view)
   const newer = view.secretNames().find((name) => {
     const secret = view.secret(name)?.record
-    return (
-      secret &&
-      isUnrecordedRotation(secret) &&
-      secret.wallMs > record.wallMs &&
-      isSeen(name) &&
-      usersOf(view, name).length > 0
-    )
+    if (!secret || !isUnrecordedRotation(secret)) return false
+    return secret.wallMs > record.wallMs && isSeen(name) && usersOf(view, name).length > 0
   })
   if (newer === undefined) return
   const message = `the secret ${newer} changed after r${modRevision}, at a keeper that cannot undo that: put the value before again, or name the change set: \`keeper undo r${modRevision}\``

@@ -4,8 +4,8 @@ import type { ApplyRequest__Output, PlannedConfig, PlannedOutcome, PlanPiece, Pl
 import { asKeeperError } from '../../../base/errors.js'
 import type { CompileOutput } from '../../../compiler/types.js'
 import { audienceLabels } from '../../../model/audience.js'
+import { labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { wireRollout } from '../../../model/rollout/planned.js'
 import { isOwnFile } from '../../../model/sources.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
@@ -14,15 +14,15 @@ import type { ConfigContext } from '../context.js'
 import { keyWarnings } from '../keys/key-warnings.js'
 import { RecordSides } from '../plan/deltas.js'
 import { driftDiagnostics } from '../plan/drift.js'
-import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { overlayWarnings } from '../plan/site-overlays.js'
 import { slotWarnings } from '../plan/slot-notes.js'
-import { folderOptionsOf } from '../publish/folder-options.js'
 import { renderWarnings } from '../publish/render-warnings.js'
 import { urlRefusal } from '../publish/secret-urls.js'
-import { hidingSecrets } from '../publish/unknown-secrets.js'
+import { hidingSecrets } from '../publish/transaction.js'
+import { lostAudiences } from '../publish/warnings.js'
+import { folderOptionsOf } from '../publish/write-requests.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
@@ -33,7 +33,7 @@ import { checkCluster, publishRequest, requireDirectory } from './publish-reques
 import { gather } from './tree-gatherer.js'
 import { wireFiles, wireUnseen } from './wire-checkout.js'
 import { differFor, type ReviewedDiffs } from './wire-difference.js'
-import { maySee, wireTouches } from './wire-touches.js'
+import { maySee, wireRollout, wireTouches } from './wire-touches.js'
 
 export async function plan(
   context: ConfigContext,
@@ -134,9 +134,8 @@ export async function liveProcesses(
   const silent = new Set(unreachable)
   const inNamespace = rows.filter((row) => row.namespace === namespace)
   const processes = inNamespace.map(({ identity, connected, member }): ReviewedProcess => {
-    const { cluster, role, instance, labels } = identity
     const state = silent.has(member) ? 'unknown' : connected ? 'connected' : 'away'
-    return { instance, labels: { ...labels, cluster, role, instance }, state }
+    return { instance: identity.instance, labels: labelsOf(identity), state }
   })
   processes.sort((a, b) => (a.instance < b.instance ? -1 : 1))
   return { processes, unreachable: unreachable.map((member) => hub.nameOf(member)) }

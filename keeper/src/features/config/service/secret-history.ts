@@ -3,6 +3,7 @@
 import type { ChangeVerdict, SecretChange } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
+import { getOrInsert } from '../../../base/maps.js'
 import { newestChangeSets } from '../../../model/history.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ChangedSecret, ChangeSetRecord, ConfigRecord } from '../../../model/records/config.js'
@@ -47,8 +48,8 @@ export function changedSecretTest(
   const known = new Map<string, boolean>()
   return (hash) => {
     if (!secret || hash === '') return false
-    if (!known.has(hash))
-      known.set(hash, hasPlaceholderOf(decodeText(store.blob(hash) ?? new Uint8Array()), secret.name))
-    return known.get(hash) === true
+    return getOrInsert(known, hash, () =>
+      hasPlaceholderOf(decodeText(store.blob(hash) ?? new Uint8Array()), secret.name),
+    )
   }
 }

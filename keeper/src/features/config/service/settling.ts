@@ -15,18 +15,18 @@ import { readPendingForSlots } from '../../../model/slot-count.js'
 import { StatusReader, type Troubled, troubledOf } from '../../../model/status/read.js'
 import type { Delivery } from '../../../model/status/row.js'
 import { Concerned } from '../../../model/verdict/concerned.js'
-import { type Told, worseOf } from '../../../model/verdict/examination.js'
+import { type VerdictView, worseOf } from '../../../model/verdict/examination.js'
 import { OldProblems } from '../../../model/verdict/harm.js'
 import { type LookTerms, lookAt, type Scene, type Sight } from '../../../model/verdict/look.js'
-import { type FaultStanding, type Settled, settledOf } from '../../../model/verdict/settled.js'
-import { judgedRevisionOf, readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import {
   type LeaderProgress,
   noProgress,
   rolloutAt,
   unprovenRevisions,
   verdictAt,
-} from '../../../model/verdict/told.js'
+} from '../../../model/verdict/read.js'
+import { type FaultStanding, type Settled, settledOf } from '../../../model/verdict/settled.js'
+import { judgedRevisionOf, readWatched, storesVerdicts } from '../../../model/verdict/stored.js'
 import { watchRecords } from '../../../runtime/record-watch.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
@@ -47,8 +47,8 @@ export interface LedgerReader {
 }
 export type LedgerReaders = ReadonlyMap<string, LedgerReader>
 
-/** One look at the processes. */
-export interface Hearing {
+/** The result of one check of the processes. */
+export interface Assessment {
   readonly settled: ReadonlyMap<string, Settled>
   readonly statuses: StatusReader
   readonly leader: LeaderProgress
@@ -75,7 +75,7 @@ export class SettlingProcesses {
   readonly #counted = new Set<string>()
   readonly #next: NextLook
   readonly #unwatch: () => void
-  #last: Hearing | undefined
+  #last: Assessment | undefined
 
   /** `wake` is called when another look is due. */
   constructor(context: ConfigContext, followed: Followed, wake: () => void) {
@@ -105,7 +105,7 @@ export class SettlingProcesses {
   }
 
   /** The last look, unless the next one is due. */
-  get recent(): Hearing | undefined {
+  get recent(): Assessment | undefined {
     return this.#next.isDue ? undefined : this.#last
   }
 
@@ -115,13 +115,16 @@ export class SettlingProcesses {
     const roles = [...new Set(Array.from(this.#counted, roleOf))]
     if (roles.length === 0) return []
     const faulty = await rows.gather({ roles, onlyFaulty: true })
-    const heard = faulty.rows.length === 0 ? this.recent : undefined
-    const statuses = heard?.statuses ?? new StatusReader(member.store, quorum.moment(), faulty.rows)
+    const recent = faulty.rows.length === 0 ? this.recent : undefined
+    const statuses = recent?.statuses ?? new StatusReader(member.store, quorum.moment(), faulty.rows)
     return troubledOf(roles.flatMap((role) => [...statuses.ofRole(role)]).filter(([path]) => this.#counted.has(path)))
   }
 
   /** Undefined if no record has a verdict, as during an upgrade. */
-  verdict({ revisions, leader }: Pick<Hearing, 'revisions' | 'leader'>, ignoresSteps = false): Told | undefined {
+  verdict(
+    { revisions, leader }: Pick<Assessment, 'revisions' | 'leader'>,
+    ignoresSteps = false,
+  ): VerdictView | undefined {
     const { store } = this.#context.member
     const [first, ...others] = revisions.flatMap((one) => verdictAt(store, one, leader, ignoresSteps) ?? [])
     const isProven = this.#followed.revision === 0 && this.storesVerdicts
@@ -129,7 +132,7 @@ export class SettlingProcesses {
     return others.reduce(worseOf, first)
   }
 
-  async hear(readers: LedgerReaders): Promise<Hearing> {
+  async assess(readers: LedgerReaders): Promise<Assessment> {
     const { member, clock, quorum, progressAtLeader } = this.#context
     const { store } = member
     const { names, revision } = this.#followed
@@ -164,7 +167,7 @@ export class SettlingProcesses {
       const { deploy, slots } = scene.statuses.roleAt(role)
       const notable = scene.statuses.ofRole(role)
       const isPlainRole = !deploy && !slots && !this.#hasLists && reslotting.size === 0
-      // Processes that are done and plainly well share their delivery, and the look at the first stands for all.
+      // Processes that are done and healthy share their delivery, so the result for the first stands for all.
       const alike = new Map<Delivery, Settled>()
       const note = (path: string): void => {
         const reader = readers.get(path)
@@ -185,8 +188,8 @@ export class SettlingProcesses {
     return this.#last
   }
 
-  /** `notes` has the paths of which the verdict says something of their own. */
-  #standings(known: Pick<Hearing, 'revisions' | 'leader'>): {
+  /** `notes` has the paths that the verdict lists as sick, failing or gone. */
+  #standings(known: Pick<Assessment, 'revisions' | 'leader'>): {
     readonly standingOf: (path: string) => FaultStanding
     readonly notes: ReadonlySet<string>
   } {

@@ -40,7 +40,7 @@ export function wireUnseen(refusals: readonly KeeperError[]): UnseenPublish[] {
     ([tree, own]) => {
       const { commits = [], committedMs = 0, emails = [], branch = '', isUnpushed = false } = tree.git ?? {}
       const all = own.flatMap(({ edits }) => edits)
-      // The client answers for the whole publish, so it gets the edits that are hardest to excuse.
+      // The client gives one answer for the whole publish, so it gets the reverted edits first.
       const worstFirst = all.toSorted((a, b) => Number(b.fate === 'taken-back') - Number(a.fate === 'taken-back'))
       const edits = worstFirst.slice(0, limits.lostEditsMax).map(wireEdit)
       const { gitCommit, place } = tree

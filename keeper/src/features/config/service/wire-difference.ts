@@ -69,7 +69,7 @@ export function differFor(rights: Rights, { size = 'response', changesOnly, sign
 
   return {
     async ofDeltas(deltas) {
-      // The same message has the names and paths, and a client that could read it without diffs must still be able to.
+      // The names and paths share the message. Their size is subtracted, so that the diffs cannot make it too large.
       for (const { name, kind, paths } of deltas) {
         bytesLeft -= wireBytes(name, kind)
         for (const { pointer, before = '', after = '' } of paths) bytesLeft -= wireBytes(pointer, before, after)
