@@ -131,7 +131,7 @@ describe('a parked intervention', () => {
     expect(changes?.undoes).toBeDefined()
     expect(parkedIn(shop)).toEqual([])
     expect(told(shop).slice(-3)).toEqual([
-      'undo by ann: push/common, push/room, approved by lead',
+      'undo by ann: push/common, push/room, approved by lead (agreed)',
       'push/common is held by ann',
       'push/room is held by ann',
     ])
