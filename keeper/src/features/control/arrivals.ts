@@ -1,4 +1,4 @@
-/** Batches the first lifecycle states of processes. The batch grows with the crowd, and one process alone never waits. */
+/** Batches the first lifecycle states of processes. The wait grows with their number, and a single process never waits. */
 
 import type { Life__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
@@ -11,7 +11,7 @@ const statesBeforeActive: ReadonlySet<State> = new Set([
   'LIFE_STATE_STARTING',
 ])
 
-/** True if a report only brings the process nearer to its work. It has no slot, no fault and no caller yet. */
+/** True if a report is only a step of a normal start. The process has no slot, no fault and no caller yet. */
 export function isArriving(before: Life__Output | undefined, report: Life__Output): boolean {
   const { state, needsSlot, reason, probeFault } = report
   if (needsSlot || reason !== '' || probeFault !== '') return false
@@ -26,7 +26,7 @@ export class Arrivals<Process extends { readonly life: { readonly report: { read
   readonly #since = new Map<Process, number>()
   #takenAt = Number.NEGATIVE_INFINITY
 
-  /** Returns true if the next batch may be due sooner than `take` has said. */
+  /** Returns true if the next batch may be due before the `nextAt` that `take` returned. */
   add(process: Process, now: number): boolean {
     if (this.#since.has(process)) return false
     this.#since.set(process, now)
@@ -37,13 +37,13 @@ export class Arrivals<Process extends { readonly life: { readonly report: { read
     this.#since.delete(process)
   }
 
-  /** Takes out the processes that are due, and says when to ask again. */
+  /** Removes and returns the processes that are due, with the time of the next batch. */
   take(now: number): { readonly due: readonly Process[]; readonly nextAt: number } {
     const pauseMs = Math.min(limits.arrivalBatchMsMax, (this.#since.size - 1) * limits.arrivalBatchMsEach)
     const due: Process[] = []
     if (this.#since.size > 0 && now >= this.#takenAt + pauseMs) {
       this.#takenAt = now
-      // No record means `joined` too. So that state waits longer, and the next one usually replaces it.
+      // A missing record also means `joined`, so that state waits longer. The next state usually replaces it meanwhile.
       for (const [process, since] of this.#since)
         if (process.life.report.state !== 'LIFE_STATE_JOINED' || now - since >= pauseMs * limits.joinedPauses)
           due.push(process)

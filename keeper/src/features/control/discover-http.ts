@@ -91,7 +91,7 @@ export class DiscoverHttp implements Route {
     }
   }
 
-  /** Describes a role for `LongPolls`: `look` reads its current version, and `listen` reports possible changes. */
+  /** Describes a role for `LongPolls`: `current` reads its version, and `listen` reports possible changes. */
   #wanted(role: string) {
     const { member } = this.#platform
     return {

@@ -1,6 +1,7 @@
 import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { advertOf, type Presence } from '../../model/presence.js'
 import type { Loads, PresenceFeed } from './presence.js'
 import type { DiscoverQuery } from './service.js'
@@ -48,12 +49,8 @@ export class Discovery {
   #loadsOf(role: string): Promise<Loads> {
     const now = this.#options.clock.monotonic()
     for (const [name, { atMs }] of this.#loads) if (now - atMs >= limits.loadsEveryMs) this.#loads.delete(name)
-    const known = this.#loads.get(role) ?? {
-      atMs: now,
-      loads: this.#options.presence.loadsOf(role).then(({ loads }) => loads),
-    }
-    this.#loads.set(role, known)
-    return known.loads
+    const collect = () => this.#options.presence.loadsOf(role).then(({ loads }) => loads)
+    return getOrInsert(this.#loads, role, () => ({ atMs: now, loads: collect() })).loads
   }
 }
 

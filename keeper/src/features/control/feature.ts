@@ -28,7 +28,6 @@ import { UnlistedReports } from './unlisted.js'
 export interface ControlFeature extends Feature {
   /** The lifecycle state of a target's processes; of all processes for ''. */
   lifecycles(target: string): ProcessView[]
-  /** The same, with the loads from all members. */
 }
 
 /** Controls running processes: lifecycle, slots, locks, discovery, commands and event handlers. */

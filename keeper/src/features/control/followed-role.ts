@@ -127,7 +127,7 @@ export class FollowedRole {
   /** Adds or changes an instance, for the next batch. A known instance keeps its load. */
   set(presence: Presence): void {
     const { name, unknown, fromSnapshot } = presence
-    // Nothing shows that it has run since the snapshot was saved.
+    // An instance from a restored snapshot is not listed, because it may have ended since.
     if (fromSnapshot) {
       this.delete(name)
       return

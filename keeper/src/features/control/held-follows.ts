@@ -18,8 +18,8 @@ interface HeldFollow {
 }
 
 /**
- * Passes the requests to follow a role on to the feed. Just after a restore it holds them, because a follower keeps its
- * list until it gets another. A first list is held for a shorter time, because `discover` would fail.
+ * Passes the requests to follow a role on to the feed. Just after a restore it holds them back, so that each follower
+ * keeps its old list. A first request is held for a shorter time, because the caller's `discover` would time out.
  */
 export class HeldFollows implements Controller {
   readonly name = 'discovery-holds'
@@ -32,7 +32,7 @@ export class HeldFollows implements Controller {
   readonly #held = new Map<Session, Map<string, HeldFollow>>()
   /** The sessions of processes that had a session before. */
   readonly #returned = new WeakSet<Session>()
-  /** When first lists are due. The time counts from this member's first session, because none opens without a leader. */
+  /** When first lists are due. It counts from this member's first session, because no session opens without a leader. */
   #firstListsAt: number | undefined
   #wake = (): void => {}
 

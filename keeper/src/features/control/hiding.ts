@@ -26,10 +26,9 @@ interface HidingParts extends Actor {
 }
 
 /**
- * A member's callers have the change when it confirms so. Otherwise they have the change only once they have left
- * it. The log shows that for sessions, whose records name the member with their stream. A member that is cut off sends
- * its other callers away, which takes it `limits.callersSentAwayMs`. One that is paused cannot, so they stay until
- * their own timeout, which `limits.callersLeaveMs` stands for.
+ * A drain waits for each member until the member confirms that its callers have the change, or until they have left
+ * it. For sessions, the log shows which member they use. A member that is cut off disconnects its other callers within
+ * `limits.callersSentAwayMs`. A paused member cannot, so they stay until their own timeout, `limits.callersLeaveMs`.
  */
 export class Hiding implements Controller {
   readonly name = 'sessions of members'
@@ -95,7 +94,7 @@ export class Hiding implements Controller {
         this.#parts.lifecycles.setAwaitedKeepers(session, awaited)
       }
       this.#parts.lifecycles.setAwaitedKeepers(session, [])
-      // In this time, a follower that has just moved also says what it uses.
+      // This delay also lets a follower that has just moved report the instances that it uses.
       await delay(clock, limits.hiddenGraceMs, cancelled)
       if (!mayBeInFiles) return
       for await (const users of this.#remainingUsers(session.path, signal))
@@ -109,7 +108,7 @@ export class Hiding implements Controller {
   /** Asks the members in rounds. After each it yields the programs that still have the process in a rendered file. */
   async *#remainingUsers(path: string, signal: AbortSignal): AsyncGenerator<readonly string[]> {
     const { member } = this.#parts
-    // A member that does not answer stands for its followers, until they have moved.
+    // If a member does not answer, assume that its followers use the process, until they have moved.
     const ask = (id: number): Promise<string[]> =>
       this.#users.at(id, path, limits.hiddenAskMs).catch(() => [`the programs at ${readMemberName(member.store, id)}`])
     for (;;) {
@@ -135,7 +134,7 @@ export class Hiding implements Controller {
     for await (const _ of changes) if (!isJustRestored(this.#parts.member.store)) return
   }
 
-  /** Waits until the bridge has deleted the process's nodes, but for one whose address an active process has too. */
+  /** Waits until the bridge has deleted the process's nodes, except those whose address an active process shares. */
   async #unbridged({ path, identity }: Session, signal: AbortSignal): Promise<void> {
     const { clock, presence, registry } = this.#parts
     const role = roleOf(path)
@@ -178,7 +177,7 @@ export class Hiding implements Controller {
   /** The members that may have callers over HTTP or ZooKeeper's protocol, which no record names. */
   #mayServeOthers(role: string, waitedMs: number): number[] {
     const { member, registry, polled } = this.#parts
-    // Two followers hear from each other only when they compare their clocks.
+    // Two followers exchange messages only when they compare their clocks.
     const quietMs = member.status().role === 'leader' ? 0 : limits.clockCompareMs
     return member.memberList().flatMap(({ id, active, silentMs = Number.POSITIVE_INFINITY, trouble }) => {
       const hasSentAway = trouble?.clients === 'refused' || trouble?.kind === 'keeper-cut-off'

@@ -33,7 +33,7 @@ export class SessionEnds implements Controller {
   open({ signal }: Scope): Reconciler {
     const { member, clock } = this.#actor
     this.#sinceMs = clock.monotonic()
-    // A keeper that stops still serves the requests for locks that it has.
+    // A stopping keeper still serves its pending lock requests, but no longer observes how sessions end.
     signal.addEventListener('abort', () => {
       this.#sinceMs = Number.POSITIVE_INFINITY
     })

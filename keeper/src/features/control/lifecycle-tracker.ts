@@ -45,7 +45,7 @@ export class LifecycleTracker implements Controller {
   /** The processes whose record may differ from their report. */
   readonly #due = new Set<Reporting>()
   readonly #arrivals = new Arrivals<Reporting>()
-  /** The processes whose new metadata or weight waits for its turn. */
+  /** The processes whose new metadata or weight is delayed by the rate limit. */
   readonly #advertising = new Set<Reporting>()
   /** Path of a process → the slots whose records name it, by number. */
   readonly #slots = new Map<string, Map<number, SlotRecord>>()
@@ -127,7 +127,7 @@ export class LifecycleTracker implements Controller {
 
   #queue(local: Reporting, mayWait: boolean): void {
     const now = this.#clock.monotonic()
-    // A new state brings the advert along, so that a process is never picked by a weight that it has replaced before.
+    // Write the advert with the new state, so that callers never pick the process by an outdated weight.
     acceptAdvert(local.life, now)
     if (!mayWait) this.#due.add(local)
     if (!mayWait || this.#arrivals.add(local, now)) this.#wake()
@@ -241,7 +241,7 @@ export class LifecycleTracker implements Controller {
     }
   }
 
-  /** Accepts the new adverts whose turn has come. Returns the monotonic time of the next turn. */
+  /** Accepts the new adverts that the rate limit allows. Returns the monotonic time at which the next one is allowed. */
   #acceptAdverts(): number {
     const now = this.#clock.monotonic()
     let nextAt = Number.POSITIVE_INFINITY

@@ -27,9 +27,7 @@ export class Locks {
     this.#ends = ends
   }
 
-  /**
-   * Resolves with the epoch once the lock is held. Rejects with E_BAD_NAME, E_TOO_MANY or the signal's reason.
-   */
+  /** Resolves with the epoch once the lock is held. Rejects with E_BAD_NAME, E_TOO_MANY or the signal's reason. */
   async acquire(session: Session, name: string, signal: AbortSignal): Promise<{ epoch: number } | undefined> {
     checkName(name)
     await this.#actor.member.linearizableRead({ signal })
@@ -72,10 +70,8 @@ export class Locks {
     // A session that has ended or moved to a newer stream meanwhile must not get the lock.
     if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
     // Only a new name counts against the limit. Above it, a reserve is left for clients that have few locks.
-    if (
-      !before &&
-      !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), () => ownLocks(tx, rights))
-    )
+    const ownCount = (): number => ownLocks(tx, rights)
+    if (!before && !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), ownCount))
       throw new KeeperError('E_TOO_MANY', `the cluster has ${limits.locksMax} locks: release some`)
     const lock: LockRecord = {
       v: 1,

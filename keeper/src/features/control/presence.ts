@@ -89,7 +89,7 @@ export class PresenceFeed implements Controller {
     }
   }
 
-  /** True if a follower has just lost its stream before `revision`. It picks from an old list until it has a new one. */
+  /** True if a follower has just lost its stream before `revision`, and so still picks from an outdated list. */
   hasMovingFollower(revision: number): boolean {
     const now = this.#clock.monotonic()
     return [...this.#detached.values()].some((one) => one.revision < revision && now - one.at < limits.callerMoveMs)
@@ -119,7 +119,8 @@ export class PresenceFeed implements Controller {
   checkFollow(session: Session, { role: name, cancel }: Discover__Output, held: readonly string[]): void {
     if (!/^[^/]+\/[^/]+$/.test(name)) throw new KeeperError('E_BAD_NAME', `role "${name}": expected CLUSTER/ROLE`)
     if (cancel || held.includes(name) || this.#roles.get(name)?.isFollowedBy(session)) return
-    if (this.#count(session) + held.length >= limits.rolesFollowedMax)
+    const count = [...this.#roles.values()].filter((role) => role.isFollowedBy(session)).length
+    if (count + held.length >= limits.rolesFollowedMax)
       throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
   }
 
@@ -181,10 +182,6 @@ export class PresenceFeed implements Controller {
   #read(path: string): Presence | undefined {
     const process = readListed(this.#store, path)
     return process && presenceOf(this.#store, process, this.#sources.moment)
-  }
-
-  #count(session: Session): number {
-    return [...this.#roles.values()].filter((role) => role.isFollowedBy(session)).length
   }
 
   #open(name: string): FollowedRole {

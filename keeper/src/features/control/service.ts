@@ -84,12 +84,8 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
         signal,
       })
       const states = new Map<string, AnswerEntry['state']>()
-      for await (const { record: now, answers, progress } of followCommand(
-        context,
-        record.id,
-        signal,
-        context.progressOf,
-      )) {
+      const updates = followCommand(context, record.id, signal, context.progressOf)
+      for await (const { record: now, answers, progress } of updates) {
         for (const { path, state } of answers) states.set(path, state)
         sink.send({
           command: viewOf(now, [...states.values()]),
@@ -107,21 +103,12 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
         .filter(({ record: { targets, target: path } }) => (targets.length > 0 ? targets : [{ path }]).every(mayRead))
         .sort((a, b) => b.record.wallMs - a.record.wallMs)
         .slice(0, limit || limits.eventsPerPage)
-      const commands = newest.map(({ record }) =>
-        viewOf(
-          record,
-          newestAnswers(readAnswers(member.store, record.id), record).map(({ state }) => state),
-        ),
-      )
+      const commands = newest.map(({ record }) => storedViewOf(member.store, record))
       return { commands, ...(await context.servedCommands(target)) }
     }),
     Cancel: calls.unary(async ({ id, author }, caller) => {
       const record = await cancelCommand(context, id, author || caller.principal, caller)
-      const answers = newestAnswers(readAnswers(member.store, record.id), record)
-      return viewOf(
-        record,
-        answers.map(({ state }) => state),
-      )
+      return storedViewOf(member.store, record)
     }),
     SetStopped: calls.unary(async (request, caller) => {
       const author = request.author || caller.principal
@@ -282,6 +269,11 @@ function stopsOf(store: StoreReader, target: string, found: readonly string[]): 
   if (parseSelector(target).path) return all.filter((path) => `${path}/`.startsWith(`${target}/`))
   // A bare instance name that matches no process may still have a stop record.
   return found.length > 0 ? [] : all.filter((path) => path.split('/')[2] === target)
+}
+
+function storedViewOf(store: StoreReader, record: CommandRecord): CommandView {
+  const states = newestAnswers(readAnswers(store, record.id), record).map(({ state }) => state)
+  return viewOf(record, states)
 }
 
 function viewOf(record: CommandRecord, states: readonly AnswerEntry['state'][]): CommandView {

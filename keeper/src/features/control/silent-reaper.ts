@@ -15,7 +15,7 @@ import type { PresenceFeed } from './presence.js'
 interface Seen {
   /** The number of its active instances that were disconnected, unhealthy or unknown. */
   readonly away: number
-  /** By the revision of each record outside a majority: since when it has been so. */
+  /** For each record that discovery does not list, by its revision: since when it has been unlisted. */
   readonly unlistedSince: ReadonlyMap<number, number>
 }
 
@@ -59,8 +59,8 @@ export const silentReaper = (
 })
 
 /**
- * Finds the records that have proved to be a minority. Sessions that are cut off together expire one after another, so
- * each waits for the others for a time. A majority that arises only because others leave does not count.
+ * Finds the records of instances that have stayed a minority of their role. Sessions that are cut off together expire one
+ * after another, so each record waits a while for the others. A majority that arises because others leave does not count.
  */
 function findMinority(
   records: readonly Silent[],

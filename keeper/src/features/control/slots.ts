@@ -188,12 +188,12 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): SlotPlan {
   }
 }
 
-/** A standby without a program looks healthy, so only this record says that it was sick. */
+/** Records that the holder was unhealthy, because as a standby it runs no program and so looks healthy. */
 function demote(tx: Tx, path: string): void {
   tx.set('demoted', path, { v: 1, sinceWallMs: tx.get('demoted', path)?.sinceWallMs ?? tx.wallMs, wallMs: tx.wallMs })
 }
 
-/** Ends the demotion of the holders that have stayed well. Returns the time until the next one ends. */
+/** Ends the demotion of the holders that have stayed healthy. Returns the time until the next one ends. */
 function endDemotions(tx: Tx, role: string, taken: readonly Slot[]): number {
   const demoted = new Set(readPaths(tx.store, DEFAULT_NAMESPACE, 'demoted', role))
   let waitMs = Number.POSITIVE_INFINITY
@@ -219,7 +219,7 @@ type Standby = LiveProcess & { readonly life: LifeRecord }
 /** Whether a standby's last start or its health check has failed. */
 const hasFault = (standby: Standby): boolean => standby.life.reason !== undefined || probeFaultOf(standby) !== undefined
 
-/** The standby processes, oldest first. The demoted follow, the newest of them last, and then those with a fault. */
+/** The standby processes, oldest first. Then come the demoted ones, those that just handed over, and those with a fault. */
 function candidatesOf(store: StoreReader, role: string, taken: readonly Slot[], all: readonly Slot[]): Standby[] {
   const holders = new Set(taken.map(({ record, life, heir }) => heir?.session ?? life?.session ?? record.session))
   const handedOver = new Set(all.flatMap(({ record }) => (record.handOver ? [`${role}/${record.instance}`] : [])))

@@ -21,7 +21,7 @@ export function readUnended(store: StoreReader, path: string, revision: number):
   if (live) return bySession(process)
   const final = readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)
   const hasLeft = final?.record.why === 'left' && final.modRevision > revision
-  // The placement of a stopped process whose role has no `deploy` goes only when the process has ended.
+  // If the role has no `deploy`, the placement of a stopped process is deleted only after the process has ended.
   const isUnplaced = placement ? final?.record.why !== 'expired' : (final?.record.why ?? 'left') === 'left'
   if (hasLeft || isUnplaced) return undefined
   return { state: 'lost', reason: 'its session ended in silence, so look on its host whether it still runs' }
@@ -35,7 +35,7 @@ function byAgent(store: StoreReader, process: Process, host: string): Unended | 
   return { state: 'stopping', reason: process.life?.state === 'draining' ? 'it drains' : 'it has not exited' }
 }
 
-/** A process with the SDK lives on after its `stop`, as a standby. */
+/** A process with the SDK keeps running after its `stop` callback, as a standby. */
 function bySession(process: Process): Unended | undefined {
   const state = lifeStateOf(process)
   if (process.life?.away) return { state: 'unknown', reason: 'its connection is lost' }

@@ -41,7 +41,7 @@ export class UnlistedReports implements Controller {
     if (session.namespace !== DEFAULT_NAMESPACE) return
     const path = `${role}/${session.id}`
     const config = cancel || sent.length === 0 ? '' : this.#configListing(role, session)
-    // A report can take another role's change back, so it counts only if the process has a config that lists the role.
+    // A report can revert another role's change, so it counts only if the process has a config that lists the role.
     const omissions = (config === '' ? [] : sent.slice(0, limits.omissionsMax))
       .filter(({ instance }) => hasRecord(this.#store, 'instance', `${role}/${instance}`))
       .map(({ instance, reason }) => ({ instance, config, reason: reason.slice(0, limits.eventTextChars) }))

@@ -8,9 +8,9 @@ interface Offer {
 }
 
 /**
- * Frees slots that their new holders do not take up. Such a holder may work all the same, with a report that is stuck
- * at its keeper. So nothing is taken from it: its session is no longer renewed, and the expiry is the proof of its end.
- * A holder that reports in time keeps both.
+ * Frees slots that their new holders do not take up. Such a holder may be working while its report is stuck at its
+ * keeper, so the slot is not taken away. The leader stops renewing the holder's session, whose expiry proves its end.
+ * A holder that reports in time keeps its session and its slot.
  */
 export class UntakenSlots {
   readonly #actor: Actor
@@ -21,10 +21,7 @@ export class UntakenSlots {
     this.#actor = actor
   }
 
-  /**
-   * Takes the sessions of a role that have not taken up their slot, while a standby could. Returns the time until it
-   * must be called again.
-   */
+  /** `sessions` have not taken up their slot, although a standby could. Returns the time until the next call is due. */
   update(role: string, sessions: readonly string[]): number {
     const { member, clock } = this.#actor
     const now = clock.monotonic()

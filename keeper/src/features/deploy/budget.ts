@@ -15,7 +15,7 @@ export interface Disruption {
   readonly wentBackMs?: number | undefined
 }
 
-/** From this count on, a role without `away` restarts one process beside its chronic cases, up to this share of them. */
+/** From this count on, a role without `away` may restart one process while up to this share is chronically unhealthy. */
 const LARGE_COUNT_MIN = 10
 const CHRONIC_SHARE_MAX = 1 / 3
 
@@ -47,7 +47,7 @@ export function spendBudget(
   // The standbys that can still take over a slot, after each missing holder has been replaced.
   let spare = standbys.length - [...missing].filter(holdsSlot).length
 
-  // A restart has not cured these, and did not make them sick. They would otherwise block every change of the role.
+  // These were unhealthy before their last restart, and still are. They would otherwise block every change of the role.
   const isChronic = (instance: DeployedInstance): boolean =>
     is(instance, 'unhealthy') && instance.placement?.unhealthySinceMs !== undefined
   const isBesideChronic = (): boolean =>
@@ -56,7 +56,7 @@ export function spendBudget(
     [...missing].every(isChronic)
   const isOut = (instance: DeployedInstance): boolean =>
     is(instance, 'unhealthy') || is(instance, 'unknown') || instance.stopped !== undefined
-  // The way back also passes those that it has not restarted. It stops at one that it has made sick.
+  // A revert also ignores the missing processes that it has not restarted. It waits for one that it has made unhealthy.
   const isBesideOthers = (wentBackMs: number): boolean =>
     missing.size + 1 < instances.length / 2 &&
     [...missing].every((one) => isChronic(one) || (isOut(one) && (one.placement?.wallMs ?? 0) < wentBackMs))

@@ -1,4 +1,4 @@
-/** Finds the changes that the scheduler hurries: those that may cure a crashing process, and those that go back. */
+/** Finds the changes that the scheduler speeds up: those that may fix a crashing process, and reverts. */
 
 import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
@@ -14,15 +14,13 @@ import { secretUses } from '../../model/secret-uses.js'
 import { labelsOfPath } from '../../model/selector.js'
 import type { StoreReader } from '../../store/types.js'
 
-type Running = ReturnType<typeof readRunningRollout>
-
 /** Returns `DeployedRole.isChangedSince`. */
 export function changesReaching(
   store: StoreReader,
   role: string,
-  running: Running,
+  running: ReturnType<typeof readRunningRollout>,
 ): (instance: string, wallMs: number, nowMs: number) => boolean {
-  // By revision. Each crashing process asks in each round, and the users of a secret take a scan of all configs.
+  // Cached by revision, because each crashing process asks in each round, and a secret needs a scan of all configs.
   let known = new Map<number, boolean>()
   return (instance, wallMs, nowMs) => {
     const isSince = (changeMs: number): boolean => changeMs > wallMs && !isFuture(changeMs, nowMs)
@@ -49,7 +47,7 @@ export function wentBackWallMs(store: StoreReader, role: string): number {
 }
 
 /** When the rollout reached the instance; 0 if it has not. For an earlier step only the rollout's start is known. */
-function reachedWallMs(running: Running, instance: string): number {
+function reachedWallMs(running: ReturnType<typeof readRunningRollout>, instance: string): number {
   if (!running?.rollout.hasReached(running.part.role, instance)) return 0
   const { turns, step, stepWallMs = 0 } = running.part
   const isEarlier = turns.slice(0, step - 1).some((turn) => turn.includes(instance))

@@ -123,12 +123,9 @@ function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], {
     throw conflict(
       `${name} uses its data on ${folder.host}: lower the count of its role, remove the role, or keeper data move ${name} first`,
     )
-  if ((fleet.hosts.get(folder.host)?.state ?? 'up') !== 'up')
-    throw new KeeperError(
-      'E_HOST_SILENT',
-      `the agent of ${folder.host} does not answer: start it, or keeper host remove ${folder.host}`,
-    )
-  return folder
+  if ((fleet.hosts.get(folder.host)?.state ?? 'up') === 'up') return folder
+  const message = `the agent of ${folder.host} does not answer: start it, or keeper host remove ${folder.host}`
+  throw new KeeperError('E_HOST_SILENT', message)
 }
 
 function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataResponse {
@@ -174,24 +171,13 @@ function emptyHostFor(fleet: Fleet, path: string, folderHosts: readonly string[]
   const checks = new HostChecks(fleet)
   const release = role.releaseFor(instanceOf(path))
   const among = (host: string): boolean => !folderHosts.includes(host)
-  const choice = new HostChooser(fleet, role, loadsOf(fleet), checks).choose({
-    instance,
-    release,
-    among,
-    skipsPreflight: true,
-  })
+  const chooser = new HostChooser(fleet, role, loadsOf(fleet), checks)
+  const choice = chooser.choose({ instance, release, among, skipsPreflight: true })
   if ('why' in choice) throw conflict(`${instanceOf(path)} cannot move: ${choice.why}`)
   return choice.host
 }
 
 function note(tx: Tx, { author, reason, action }: Request, path: string, text: string): void {
-  const about = { names: [instanceOf(path)], about: roleOf(path) }
-  tx.note({
-    kind: 'host',
-    code: `data-${action}`,
-    text: `${author} ${text}`,
-    author,
-    ...(reason && { reason }),
-    ...about,
-  })
+  const about = { names: [instanceOf(path)], about: roleOf(path), ...(reason && { reason }) }
+  tx.note({ kind: 'host', code: `data-${action}`, text: `${author} ${text}`, author, ...about })
 }

@@ -56,7 +56,7 @@ export class RoleDraft {
     this.#plan.waits.set(path, { why, isBlocked: false, ...more })
   }
 
-  /** Has the role planned again on a timer. */
+  /** Makes the scheduler plan the role again on a timer. */
   watch(): void {
     this.#plan.watched.add(this.role.name)
   }
@@ -103,7 +103,7 @@ export class RoleDraft {
     const { nowMs } = this.fleet
     const health = this.healths.get(instance)
     const run = currentRun(instance)
-    // A program that was well for long has left the sickness of the generation before behind.
+    // If the program was healthy for long, the previous generation's `unhealthySinceMs` no longer applies.
     const wellMs = health?.cause && run?.state === 'running' ? health.sinceMs - run.sinceWallMs : 0
     const uncuredSinceMs = wellMs < limits.verdictCrashedMs ? placement.unhealthySinceMs : undefined
     return {
@@ -116,8 +116,8 @@ export class RoleDraft {
       claimedWallMs: undefined,
       isRestartHeld: undefined,
       wasCrashing: health?.cause === 'crashing' || undefined,
-      // A restart for ill health must not make the victim of a change look as if it had been sick before.
-      // Nor does the loss of its host cure a process.
+      // A restart for being unhealthy must not make a process that a change broke look unhealthy from before that change.
+      // The loss of its host keeps the earlier time too, because that is no recovery.
       unhealthySinceMs:
         cause.kind === 'unhealthy' || health?.state === 'unknown' ? uncuredSinceMs : health?.cause && health.sinceMs,
     }

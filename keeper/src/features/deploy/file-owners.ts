@@ -1,4 +1,4 @@
-/** Keeps two instances that would render to one path off one host. Only its agent can follow links, so it checks again. */
+/** Keeps two instances that render the same file off one host. The agent checks again, because only it can follow links. */
 
 import { posix } from 'node:path'
 import type { Program } from '@keeper/agent'

@@ -230,7 +230,7 @@ export function readInstance(store: StoreReader, path: string, role: DeployedRol
 const stopsUnhealthy = (process: Process): boolean =>
   process.life?.state === 'stopping' && process.life.slot !== undefined && probeFaultOf(process) !== undefined
 
-/** An agent that has lost its own copy of the slot uses this one. */
+/** The slot that the process holds, for an agent that has lost its own copy. */
 function slotOf({ live, life }: Process, role: DeployedRole | undefined): Pick<Holder, 'slot'> {
   if (!live || life?.slot === undefined || life.state === 'standby') return {}
   const { incarnation } = live.identity

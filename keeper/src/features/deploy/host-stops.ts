@@ -3,6 +3,7 @@
 import { briefList } from '../../base/brief-list.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
+import type { Process } from '../../model/process.js'
 import { instanceOf, readProcess } from '../../model/process.js'
 import { causeOf } from '../../model/sentences.js'
 import type { StoreReader } from '../../store/types.js'
@@ -25,15 +26,7 @@ export async function endHostStops(
     .map((path) => readProcess(store, path))
     .filter(({ run }) => causeOf(run).kind === 'stopped-on-host')
   const byHost = groupBy(stopped, ({ placement }) => placement?.host ?? '')
-  const outcomes = await Promise.all(
-    Array.from(byHost, ([host, all]) =>
-      startOn(
-        questions,
-        host,
-        all.map(({ path }) => path),
-      ),
-    ),
-  )
+  const outcomes = await Promise.all(Array.from(byHost, ([host, all]) => startOn(questions, host, all)))
   const refusals = outcomes.filter((one) => one !== undefined)
   const [first] = refusals
   if (!first) return
@@ -44,11 +37,8 @@ export async function endHostStops(
   )
 }
 
-async function startOn(
-  questions: AgentQuestions,
-  host: string,
-  paths: readonly string[],
-): Promise<Refusal | undefined> {
+async function startOn(questions: AgentQuestions, host: string, all: readonly Process[]): Promise<Refusal | undefined> {
+  const paths = all.map(({ path }) => path)
   for (const [at, path] of paths.entries()) {
     try {
       await questions.ask(host, { kind: 'start', path })

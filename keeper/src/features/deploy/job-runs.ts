@@ -57,11 +57,10 @@ export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Out
   const jobs = readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.job ? path : []))
   const paths = [...new Set([...jobs, ...readPaths(store, namespace, 'jobrun').map(nameOf)])].filter(isSelected)
   const isUnplacedJob = (): boolean => rights.may('read', target) && !!readRole(store, target).deploy?.schedule
-  if (paths.length === 0 && target !== '' && !isUnplacedJob())
-    throw new KeeperError(
-      'E_NOT_FOUND',
-      `there is no job ${target}: a job is a role with deploy.at, and \`keeper ps\` lists it`,
-    )
+  if (paths.length === 0 && target !== '' && !isUnplacedJob()) {
+    const message = `there is no job ${target}: a job is a role with deploy.at, and \`keeper ps\` lists it`
+    throw new KeeperError('E_NOT_FOUND', message)
+  }
   const all = paths
     .flatMap((path) => [
       ...inProgress(readProcess(store, path)),
@@ -79,13 +78,8 @@ function inProgress({ path, placement, run }: Process): JobRun[] {
   const report = currentRun(instance)
   const result = report?.pid ? 'running' : failures > 0 ? 'retrying' : attempts > 0 ? 'running' : 'pending'
   const why = reason || (placement.host === '' ? 'no host takes it' : (report?.reason ?? ''))
-  return [
-    {
-      ...wireRun(path, endOf(instance, 'unknown', { reason: why, cause: reason ? cause : report?.cause }, 0)),
-      result,
-      endedMs: 0,
-    },
-  ]
+  const asIfEnded = endOf(instance, 'unknown', { reason: why, cause: reason ? cause : report?.cause }, 0)
+  return [{ ...wireRun(path, asIfEnded), result, endedMs: 0 }]
 }
 
 const wireRun = (path: string, record: JobRunRecord): JobRun => ({

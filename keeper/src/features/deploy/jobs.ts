@@ -99,11 +99,11 @@ class JobPlanner {
       const run = job.run && { ...job.run, untilWallMs: undefined }
       return { next: this.#with({ at, afterWallMs: nowMs, fired: undefined, run }) }
     }
-    // The time has stepped back. The job goes on from now, without the firings that it has had.
-    if (isFuture(job.afterWallMs, nowMs))
-      return {
-        next: this.#with({ afterWallMs: nowMs, fired: spansUpTo(job.fired, job.afterWallMs), skipped: undefined }),
-      }
+    // The clock has stepped back. The job continues from now, and skips the firings that it has had.
+    if (isFuture(job.afterWallMs, nowMs)) {
+      const fired = spansUpTo(job.fired, job.afterWallMs)
+      return { next: this.#with({ afterWallMs: nowMs, fired, skipped: undefined }) }
+    }
     const isFrozenByRestore = restore !== undefined && isKept(placement) && job.isDue
     if (isNewFile && !isFrozenByRestore)
       return { next: { ...placement, ...release, keptRevision: undefined, stray: undefined } }
@@ -289,9 +289,8 @@ function nextFiring(schedule: Schedule, afterWallMs: number): number | string {
 
 function computeFiring({ cron, timeZone: timezone }: Schedule, afterWallMs: number): number | string {
   try {
-    return (
-      new Cron(cron, { mode: '5-part', timezone }).nextRun(new Date(afterWallMs))?.getTime() ?? 'deploy.at never fires'
-    )
+    const next = new Cron(cron, { mode: '5-part', timezone }).nextRun(new Date(afterWallMs))
+    return next?.getTime() ?? 'deploy.at never fires'
   } catch (thrown) {
     return `deploy.at: ${(thrown as Error).message}`
   }

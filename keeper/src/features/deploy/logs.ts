@@ -50,11 +50,10 @@ function encodeCursor({ host, path, keys }: LogSource, position: LogPosition): s
 export async function readLogPage(source: LogSource, given: string): Promise<LogsResponse> {
   const position = decodeCursor(source, given)
   const { page, masking } = await source.read(position.cursor)
-  if (masking instanceof KeeperError)
-    throw new KeeperError(
-      masking.code,
-      `the log may hold a secret: ${masking.message}. Run keeper agent logs on ${source.host}`,
-    )
+  if (masking instanceof KeeperError) {
+    const message = `the log may hold a secret: ${masking.message}. Run keeper agent logs on ${source.host}`
+    throw new KeeperError(masking.code, message)
+  }
   const bytes = joined(Buffer.from(position.held, 'base64'), Buffer.from(String(page.base64), 'base64'))
   // After a change of file, the page may begin in the middle of a secret whose start was in a deleted file.
   const isOtherFile = position.cursor.split(':')[0] !== String(page.cursor).split(':')[0]

@@ -1,11 +1,6 @@
 /**
- * Decides where the instances of one role go, and when one must leave its host. It does no I/O.
- * - A *pin* ties an instance to the host with its data folder. A program with `data` has such a folder.
- * - A *preflight* is an agent's dry run of a program. `HostChecks.fitness` requests one and returns the result.
- * - A *release* is a program with the revision of its role file.
- * - A *job* is an instance that runs on a schedule.
- * - The *fleet* is the current state of all hosts and instances. `HostChooser` chooses among the hosts.
- * - A `HostChoice` is a host, or `host: ''` with the reason why there is none.
+ * Decides where the instances of one role go, and when one must leave its host. It does no I/O. A *pin* ties an instance
+ * to the host with its data folder. A *preflight* is an agent's dry run of a program.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -234,7 +229,7 @@ export class Moves {
     if (stay) return { wait: stay }
     const choice = this.elsewhere(instance, (one) => !left.includes(one) && !evidence.isBad(one))
     if ('why' in choice) return { wait: choice.why }
-    // This follows the choice, so that the next host's preflight is ready at the next exit.
+    // This check comes after the choice, so that the next host's preflight is ready at the next exit.
     if (failure.runsAgain) return { wait: undefined }
     const failedOn = { hosts: [...left, host], wallMs: nowMs }
     return { why: `it keeps failing on ${host}: ${failure.reason}`, movesTo: choice.host, failedOn }

@@ -126,14 +126,9 @@ function messagesFor(
     const secrets = role && envSecretsOf(actor, instance, role)
     const takesCompanion = order?.program.render !== undefined
     const startsInSlot = order?.hasSlots && !isProxied(order.program) && !asksForSlots(store, order)
-    return order
-      ? {
-          ...order,
-          ...(takesCompanion && { takesCompanion }),
-          ...(startsInSlot && { startsInSlot }),
-          ...(secrets && { secrets }),
-        }
-      : []
+    if (!order) return []
+    const marks = { ...(takesCompanion && { takesCompanion }), ...(startsInSlot && { startsInSlot }) }
+    return { ...order, ...marks, ...(secrets && { secrets }) }
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
@@ -152,11 +147,8 @@ function envSecretsOf(actor: Orderer, { path, placement }: DeployedInstance, rol
   try {
     const values = Object.fromEntries(placeholders.map(({ text, awaited }) => [text, actor.fillSecrets(text, awaited)]))
     if (Buffer.byteLength(Object.values(values).join('')) <= limits.envSecretsBytesMax) return { version, values }
-    return {
-      version,
-      values: {},
-      error: `its secrets have over ${limits.envSecretsBytesMax} bytes: render them to a file`,
-    }
+    const error = `its secrets have over ${limits.envSecretsBytesMax} bytes: render them to a file`
+    return { version, values: {}, error }
   } catch (thrown) {
     return { version, values: {}, error: asKeeperError(thrown).message }
   }

@@ -49,16 +49,8 @@ function evicted(instance: PlacedInstance, nowMs: number): PlacementRecord {
   const job = placement.job?.isDue
     ? { ...placement.job, isDue: false, run: undefined, last: endOf(instance, 'stopped', { reason: why }, nowMs) }
     : placement.job
-  return {
-    ...placement,
-    host: '',
-    wallMs: nowMs,
-    why,
-    cause: { kind: 'other' },
-    job,
-    leaving: undefined,
-    movesTo: undefined,
-  }
+  const unplaced = { host: '', leaving: undefined, movesTo: undefined }
+  return { ...placement, ...unplaced, wallMs: nowMs, why, cause: { kind: 'other' }, job }
 }
 
 /**
@@ -72,7 +64,7 @@ function planAbandoned(
 ): void {
   const { path, placement } = instance
   const host = hosts.get(placement.host)
-  // A stop is not done before the agent says so.
+  // A stopped instance is not removed until its agent has reported the stop.
   const isLost = !host || (!instance.stopped && isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
   if (isLost || hasEnded(instance)) {
     steps.set(path, undefined)

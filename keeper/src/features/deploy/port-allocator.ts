@@ -27,7 +27,7 @@ type InstancesByHost = ReadonlyMap<string, readonly DeployedInstance[]>
 
 export class PortAllocator {
   readonly #fleet: Fleet
-  /** The instances by their current host (`here`), and by the host that they are moving to (`coming`). */
+  /** The instances by their current host (`here`), and by the host that they are moving to (`incoming`). */
   #placed: { readonly here: InstancesByHost; readonly incoming: InstancesByHost } | undefined
   /** Host → port → the path of the instance that uses it. */
   readonly #portOwners = new Map<string, Map<number, string>>()

@@ -35,10 +35,7 @@ export function writePreflights(
 export const preflightsOf = (store: StoreReader, { host, mayRun }: Agent): Preflight[] =>
   readRecords(store, namespace, 'trial', host)
     .filter(({ path }) => mayRun(roleOfPreflight(path)))
-    .map(({ path, record }) => ({
-      id: preflightId(path, record),
-      program: record.program,
-    }))
+    .map(({ path, record }) => ({ id: preflightId(path, record), program: record.program }))
 
 /** Stores an agent's preflight results. It drops a result for a preflight that has ended or belongs to another host. */
 export function writeResults(tx: Tx, host: string, results: readonly PreflightResult[]): void {

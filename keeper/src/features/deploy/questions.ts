@@ -14,14 +14,14 @@ interface Reply {
   readonly error?: string
 }
 
-type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
+export type AgentStream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
 /** Queries agents for logs, exits, usage and their time, which keepers do not store. Requests go via the agent's member. */
 export class AgentQuestions {
   readonly #platform: Platform
-  readonly #streams = new Map<string, Stream>()
+  readonly #streams = new Map<string, AgentStream>()
   /** Fallback streams (`Deploy.Questions`) from agents without a session, for use without a quorum. */
-  readonly #fallbackStreams = new Map<string, Stream>()
+  readonly #fallbackStreams = new Map<string, AgentStream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
   /** Limits the pending requests of each host, so that one hung agent cannot use up the limit for all. */
@@ -33,7 +33,7 @@ export class AgentQuestions {
     this.#call = new MemberCall(platform.member, 'deploy.ask', ({ host, question }) => this.#askHere(host, question))
   }
 
-  attach(host: string, stream: Stream, isFallback = false): void {
+  attach(host: string, stream: AgentStream, isFallback = false): void {
     const streams = isFallback ? this.#fallbackStreams : this.#streams
     streams.set(host, stream)
     stream.signal.addEventListener('abort', () => streams.get(host) === stream && streams.delete(host))

@@ -49,11 +49,8 @@ export async function takeReports(
     if (tx.get('session', String(from.id))?.attachment !== from.attachment)
       throw new KeeperError('E_CONNECTION', 'the agent of this host has a newer stream')
     const placed = content.runs.filter(({ path }) => isPlacedOn(tx.store, host, path))
-    const {
-      runs,
-      fetched: artefacts,
-      trials,
-    } = maskedReport(tx.store, actor.masks, agent, { ...content, runs: placed })
+    const masked = maskedReport(tx.store, actor.masks, agent, { ...content, runs: placed })
+    const { runs, fetched: artefacts, trials } = masked
     for (const report of runs) writeReport(tx, host, report)
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
@@ -80,15 +77,8 @@ export function writePlacement(
   const cause = next && causeOf(next)
   // Log the restart here, because a hung process has no session whose end would log it.
   if (next && cause?.kind === 'unhealthy' && next.generation !== before?.generation) {
-    const [name, role] = [instanceOf(path), roleOf(path)]
-    tx.note({
-      kind: 'draining',
-      text: `${name} of ${role} is restarted`,
-      reason: next.why,
-      cause,
-      names: [name],
-      about: role,
-    })
+    const text = `${instanceOf(path)} of ${roleOf(path)} is restarted`
+    tx.note({ kind: 'draining', text, reason: next.why, cause, names: [instanceOf(path)], about: roleOf(path) })
   }
   if (before?.job) writeJobRuns(tx, path, before, next, isAdopted)
   if (next?.host && next.program.data && !tx.get('pin', path)) {
@@ -133,7 +123,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   // The session expired before the agent could report the exit. Callers need not keep the process any longer.
   if (ended && tx.get('silent', path)?.instance.session === ended.session) tx.set('silent', path, undefined)
-  // The snapshot's session stands in for the process that serves at its addresses, until that one has returned.
+  // After a restore, the snapshot's session represents the process at its addresses, until that process reconnects.
   const standsIn =
     run.state === 'running' &&
     isFromSnapshot(store, path) &&
@@ -144,28 +134,13 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'
     tx.dependOn('instance', path)
-    const configs = unknownConfigs(readRecord(store, namespace, 'lastword', path)?.record)
-    tx.set('lastword', path, {
-      v: 1,
-      identity,
-      endedWallMs: wallMs,
-      why,
-      reason: ended.reason,
-      cause: causeOf(ended),
-      ...configs,
-    })
+    const end = { endedWallMs: wallMs, why, reason: ended.reason, cause: causeOf(ended) } as const
+    tx.set('lastword', path, { v: 1, identity, ...end, ...unknownConfigs(last) })
     tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
   } else if (exit && exit.wallMs !== before?.exits.at(-1)?.wallMs && !isExitRecorded) {
     const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
-    tx.note({
-      kind: 'left',
-      text,
-      ending: 'reported',
-      reason: exit.reason,
-      cause: causeOf(exit),
-      names: [instanceOf(path)],
-      about: roleOf(path),
-    })
+    const about = { names: [instanceOf(path)], about: roleOf(path) }
+    tx.note({ kind: 'left', text, ending: 'reported', reason: exit.reason, cause: causeOf(exit), ...about })
   }
 }
 
@@ -182,7 +157,7 @@ function failingSince(
   return { failingSinceWallMs: (isSameCrashLoop && before.failingSinceWallMs) || nowMs }
 }
 
-/** Dates an exit that is reported as it happens. One in an instance's first report may be of any age. */
+/** The keeper's time for a newly reported exit. An exit in an instance's first report gets none, because it may be old. */
 function lastExitTime(
   { exits }: Omit<Report, 'path'>,
   before: RunRecord | undefined,

@@ -18,8 +18,7 @@ export function healthForPlan(fleet: Fleet, role: DeployedRole, instance: Deploy
   // The snapshot's records may describe a process that is gone.
   if (instance.placement && isFromBeforeRestore(instance.placement, fleet.storeEpoch ?? 1))
     return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
-  const isUnjoined = role.mustJoin && health.isUnchecked
-  if (!isUnjoined) return health
+  if (!role.mustJoin || !health.isUnchecked) return health
   const isLate = fleet.nowMs - health.sinceMs > role.startMs
   return {
     sinceMs: health.sinceMs,
@@ -56,7 +55,7 @@ export class Restarts {
 
     // After a first exit the agent starts it again soon enough.
     const isDown = run.state === 'failed' || (run.state === 'backoff' && run.restarts > 1)
-    // A program that does not come up takes no new file before its next start.
+    // A program that does not come up reads no new file before its next start.
     if (isDown || (run.state === 'launching' && health.cause === 'late')) {
       draft.watch()
       // A start just after a change may still have had the old values. So only a new generation counts as a try.

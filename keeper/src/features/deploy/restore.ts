@@ -27,7 +27,7 @@ const isOrder = (order: Order): boolean =>
   JSON.stringify(order).length <= 2 * limits.programCharsMax
 
 /**
- * True if the keepers gave this order, and have no trace of it. An agent can claim this at any time, so it counts only
+ * True if the keepers gave this order, and have lost it. An agent could claim that at any time, so the claim counts only
  * for an instance that is on no other host.
  */
 function isLost(store: StoreReader, host: string, order: Order, nowMs: number): boolean {
@@ -43,8 +43,8 @@ function isLost(store: StoreReader, host: string, order: Order, nowMs: number): 
 }
 
 /**
- * Takes the runs of jobs that an agent has had, and that the keepers have lost. A generation is also the time at which
- * it began, so it shows which firings have had their run.
+ * Adopts the job runs that an agent has executed and the keepers have lost. A generation is also its start time, so it
+ * shows which firings have run.
  */
 export async function adoptRuns(actor: Actor, { host }: Agent, runs: Following['runs']): Promise<void> {
   const { storeEpoch } = actor.member.status().identity

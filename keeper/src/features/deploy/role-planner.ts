@@ -2,10 +2,10 @@ import type { ProcessCause } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { instanceOf } from '../../model/process.js'
 import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model/records/deploy.js'
+import type { Crowding } from '../../model/records/problem.js'
 import { programOf } from '../../model/role.js'
 import { causeOf } from '../../model/sentences.js'
 import type { HostChecks } from './checks.js'
-import { crowdingOf } from './crowding.js'
 import { type DeployPlan, generationAfter, RoleDraft } from './draft.js'
 import { type DeployedInstance, type Fleet, hasEnded, isPlaced, type PlacedInstance } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
@@ -215,4 +215,22 @@ export class RolePlanner {
     this.#draft.giveUp(placement.host)
     return true
   }
+}
+
+/** A process that is stopped, or that may be about to move, is not reported. */
+const isSettled = (instance: PlacedInstance): boolean =>
+  !instance.stopped && !instance.placement.leaving && instance.placement.restart === undefined
+
+/** Finds a process that `place.apart` would place further from the others. One without a data folder comes first. */
+function crowdingOf(instances: readonly DeployedInstance[], moves: Moves): Crowding | undefined {
+  const settled = instances.filter(isPlaced).filter((one) => isSettled(one) && moves.whyLeave(one) === undefined)
+  for (const isPinned of [false, true])
+    for (const instance of settled) {
+      const better = moves.isPinnedHere(instance) === isPinned && moves.lessCrowdedHost(instance)
+      if (!better) continue
+      const { path, placement } = instance
+      const reason = `${instanceOf(path)} on ${placement.host} would be further from the others on ${better}`
+      return { path, reason, isPinned }
+    }
+  return undefined
 }

@@ -50,7 +50,7 @@ export class Scheduler implements Reconciler {
   }
 
   changed(change: RecordChange): boolean {
-    // It may cure a crashing process, whose role is due already.
+    // A change set may fix a crashing process, whose role is already due.
     if (change.kind === 'changeset') return this.#due?.size !== 0
     const concerned = this.#cache.changed(change)
     if (concerned === 'all') this.#due = undefined
@@ -100,13 +100,8 @@ const hostStateTexts: Readonly<Record<HostRecord['state'], string>> = {
 
 function writeHost(tx: Tx, { hosts }: Fleet, name: string, host: HostRecord): void {
   tx.set('host', name, host)
-  if (host.state !== hosts.get(name)?.state)
-    tx.note({
-      kind: 'host',
-      code: host.state,
-      text: `host ${name} ${hostStateTexts[host.state]}`,
-      names: [name],
-    })
+  const text = `host ${name} ${hostStateTexts[host.state]}`
+  if (host.state !== hosts.get(name)?.state) tx.note({ kind: 'host', code: host.state, text, names: [name] })
 }
 
 function writeBrake(tx: Tx, fleet: Fleet): void {

@@ -35,7 +35,7 @@ import { type LogSource, readLogPage } from './logs.js'
 import { maskOfInstance } from './masking.js'
 import { pinOf } from './pins.js'
 import { plan } from './plan.js'
-import type { AgentQuestions } from './questions.js'
+import type { AgentQuestions, AgentStream } from './questions.js'
 import { readDeployedRoles } from './roles.js'
 import type { Deploying } from './types.js'
 import { hostsView, placementView } from './views.js'
@@ -71,11 +71,8 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       if (!readRecord(member.store, namespace, 'host', host))
         throw new KeeperError('E_NOT_FOUND', 'there is no such host')
       if (signal.aborted) return
-      context.questions.attach(
-        host,
-        { signal, send: ({ ask }) => sink.send(fromPlain('AgentAsk', ask) as AgentAsk) },
-        true,
-      )
+      const send: AgentStream['send'] = ({ ask }) => sink.send(fromPlain('AgentAsk', ask) as AgentAsk)
+      context.questions.attach(host, { signal, send }, true)
       await onceEvent(signal, 'abort')
     }),
     Answer: calls.unary(({ host, answer }) => {
@@ -160,12 +157,9 @@ function requirePlaced(
   isSelected: (path: string) => boolean,
 ): [string, ...string[]] {
   const [first, ...others] = selectPlaced(store, target).filter(isSelected)
-  if (first === undefined)
-    throw new KeeperError(
-      'E_NOT_FOUND',
-      `no agent runs ${target}: \`keeper ps\` lists processes. Restart one without an agent by its own supervisor`,
-    )
-  return [first, ...others]
+  if (first !== undefined) return [first, ...others]
+  const advice = '`keeper ps` lists processes. Restart one without an agent by its own supervisor'
+  throw new KeeperError('E_NOT_FOUND', `no agent runs ${target}: ${advice}`)
 }
 
 async function logs(
@@ -214,13 +208,8 @@ function restart(
     if (placement)
       tx.set('placement', path, { ...placement, restart: `restart by ${author}${reason && `: ${reason}`}` })
   }
-  tx.note({
-    kind: 'started',
-    text: `${author} restarts ${target}`,
-    author,
-    ...(reason && { reason }),
-    names: processes,
-  })
+  const text = `${author} restarts ${target}`
+  tx.note({ kind: 'started', text, author, ...(reason && { reason }), names: processes })
   return { processes, isWatched: watchAction(tx, moment, { kind: 'restart', target, paths: processes }, watchMs) }
 }
 
@@ -237,14 +226,8 @@ function changeHost(
   else if (host.state === 'up')
     throw new KeeperError('E_CONFLICT', `host ${name} still answers: drain it and stop its agent first`)
   else for (const kind of ['host', 'fetched', 'ability'] as const) tx.set(kind, name, undefined)
-  tx.note({
-    kind: 'host',
-    code: action,
-    text: `${author} ${action}s host ${name}`,
-    author,
-    ...(reason && { reason }),
-    names: [name],
-  })
+  const text = `${author} ${action}s host ${name}`
+  tx.note({ kind: 'host', code: action, text, author, ...(reason && { reason }), names: [name] })
   const placed = readRecords(tx.store, namespace, 'placement').filter(({ record }) => record.host === name)
   const paths = placed.flatMap(({ path, record }) =>
     pinOf(readInstance(tx.store, path, undefined), record.program) === name ? [] : path,

@@ -170,7 +170,7 @@ export class HostChooser {
     return this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
   }
 
-  /** For each label of `place.apart`: the role's instances that share it with a host, but for one of the host `without`. */
+  /** For each label of `place.apart`: how many of the role's instances share it with a host, not counting one on `without`. */
   #crowdingOf(host: string, record: HostRecord, without = ''): number[] {
     const left = this.#fleet.hosts.get(without)
     return this.#counts.map(({ label, byValue }) => {
@@ -194,10 +194,8 @@ export class HostChooser {
         const crowding = this.#crowdingOf(host, record)
         const overbooking = Math.max(1, (memoryBytes + wantedBytes) / hostMemoryBytes)
         const isTooSmall = wantedBytes > hostMemoryBytes
-        return {
-          host,
-          costs: [Number(record.machine !== machine), Number(isTooSmall), ...crowding, overbooking, processes],
-        }
+        const costs = [Number(record.machine !== machine), Number(isTooSmall), ...crowding, overbooking, processes]
+        return { host, costs }
       })
       .sort((a, b) => compareCosts(a.costs, b.costs))
       .map(({ host }) => host)

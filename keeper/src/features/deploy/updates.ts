@@ -46,7 +46,7 @@ export class Updates {
       // The old process keeps its configs until it exits.
       const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
       const replaced = { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined }
-      this.#replace(instance, replaced, this.#wayBackOf(instance))
+      this.#replace(instance, replaced, this.#revertTimeOf(instance))
     } else if (!needsNewProgram && (release.revision !== placement.revision || isKept(placement))) {
       draft.step(instance, { ...placement, ...release, keptRevision: undefined, stray: undefined })
     } else if (restartFor && this.#hasRestoredFiles(instance)) {
@@ -57,7 +57,7 @@ export class Updates {
     } else {
       const asked = placement.restart ?? (role.isRolloutPaused ? undefined : restartFor)
       const why = asked === undefined ? this.#restarts.reasonFor(instance) : { reason: asked }
-      const wentBackMs = restartFor === undefined ? undefined : this.#wayBackOf(instance)
+      const wentBackMs = restartFor === undefined ? undefined : this.#revertTimeOf(instance)
       if (placement.restart !== undefined && this.#movesApart(instance, placement.restart)) return
       if (why) this.#replace(instance, draft.nextGeneration(instance, why.reason, why.cause), wentBackMs)
       else if (needsNewProgram) draft.wait(instance, 'the rollout of its new program is paused')
@@ -78,7 +78,7 @@ export class Updates {
   }
 
   /** As `Disruption.wentBackMs`, for an instance that needs a restart for a change. */
-  #wayBackOf({ path, placement }: PlacedInstance): number | undefined {
+  #revertTimeOf({ path, placement }: PlacedInstance): number | undefined {
     const { role } = this.#draft
     if (role.isReachedByRollout(instanceOf(path))) return undefined
     this.#wentBackMs ??= role.wentBackWallMs?.() ?? 0
@@ -89,7 +89,7 @@ export class Updates {
   #hasRestoredFiles({ path, live, placement: { claimedWallMs } }: PlacedInstance): boolean {
     const { fleet, role } = this.#draft
     if (claimedWallMs === undefined || fleet.nowMs - claimedWallMs >= limits.restoredFilesMs) return false
-    // A session has had the snapshot's files within its TTL. They needed no restart, so a later change is the cause.
+    // A session gets the snapshot's files within its TTL. If those needed no restart, a later change is the cause.
     const syncedMs = Math.max(claimedWallMs, live?.startedWallMs ?? fleet.nowMs) + limits.sessionTtlMs
     return !role.isChangedSince(instanceOf(path), syncedMs, fleet.nowMs)
   }

@@ -16,8 +16,8 @@ export interface BackupSources {
 }
 
 /**
- * Returns the symptom, if there is one. First it starts the count of a cluster that has none: a new, an upgraded or a
- * restored one. The start is in the store, so that neither a new leader nor a restart begins again.
+ * Returns the symptom, if there is one. A new, upgraded or restored cluster has no backup record, so this first writes one
+ * with the current time. That time is in the store, so that neither a new leader nor a restart resets it.
  */
 export async function backupSymptoms(
   { member, clock }: Actor,

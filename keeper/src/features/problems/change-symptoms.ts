@@ -29,7 +29,7 @@ function ofTakeBacks(store: StoreReader): Symptom[] {
   })
 }
 
-/** An undo has no way back, so only its processes are a problem. */
+/** A bad undo is not reported here, because it cannot be taken back. Its processes have their own problems. */
 function ofVerdicts(store: StoreReader): Symptom[] {
   return readOpenVerdicts(store).flatMap(({ revision, record: { result } }): Symptom[] => {
     if (result?.is !== 'bad' || changeSetAt(store, revision)?.undoes !== undefined) return []

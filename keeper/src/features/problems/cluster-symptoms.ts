@@ -8,8 +8,7 @@ import { groupBy } from '../../base/lists.js'
 import { instanceOf, pathOf, roleOf } from '../../model/process.js'
 import { readMoves, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
-import type { TaskRecord } from '../../model/records/control.js'
-import { taskTitle } from '../../model/records/control.js'
+import { type TaskRecord, taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
@@ -21,7 +20,7 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Actor } from '../../runtime/transact.js'
 import { changeSymptoms } from './change-symptoms.js'
 import { keeperTroubles } from './keeper-troubles.js'
-import { symptomOf } from './symptom.js'
+import { symptomOf } from './process-symptoms.js'
 import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -46,7 +45,7 @@ export class ClusterSymptoms {
   readonly #fenced = new Map<string, ProcessIdentity>()
   /** Caches the symptoms of changes; undefined after one of their records has changed. */
   #changes: Symptom[] | undefined
-  /** By role: since when its way back has been blocked, by the monotonic clock. */
+  /** By role: since when the restarts for a revert have been blocked, by the monotonic clock. */
   #blockedAt = new Map<string, number>()
 
   constructor(actor: Actor, sources: Sources) {
@@ -78,13 +77,13 @@ export class ClusterSymptoms {
     return [
       ...this.#ofPauses(),
       ...this.#ofKeepers(),
-      ...this.#ofTroubles(),
+      ...keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 })),
       ...this.#ofHosts(isUsed),
       ...this.#ofRefusedAgents(),
       ...this.#ofTasks(),
       ...this.#ofFenced(),
       ...this.#ofStuck(),
-      ...this.#ofWaysBack(),
+      ...this.#ofBlockedReverts(),
       ...this.#ofDrains(),
       ...this.#ofCrowded(),
       ...this.#changes,
@@ -121,10 +120,6 @@ export class ClusterSymptoms {
       const reason = kind === 'paused' ? [record.author, record.reason].filter(Boolean).join(': ') : record.reason
       return { kind, subject: '', role: '', reason, sinceMs: record.wallMs, count: 0 }
     })
-  }
-
-  #ofTroubles(): Symptom[] {
-    return keeperTroubles(this.#actor).map((one) => ({ ...one, role: '', count: 0 }))
   }
 
   #ofKeepers(): Symptom[] {
@@ -197,8 +192,8 @@ export class ClusterSymptoms {
     })
   }
 
-  /** A running rollout reports the same budget itself. */
-  #ofWaysBack(): Symptom[] {
+  /** Returns the reverts that the restart budget blocks. A running rollout reports such a block itself. */
+  #ofBlockedReverts(): Symptom[] {
     const { member, clock } = this.#actor
     const blocked = new Map(
       [...this.#sources.waits()].flatMap(([path, { runsRevertedChange, isBlocked, why, cause = why }]) =>
@@ -210,14 +205,8 @@ export class ClusterSymptoms {
     return [...blocked].flatMap(([role, reason]) => {
       const blockedMs = now - (this.#blockedAt.get(role) ?? now)
       if (blockedMs <= limits.problemStuckMs || readRunningRollout(member.store, role)) return []
-      return {
-        kind: 'rollout-stuck',
-        subject: role,
-        role,
-        reason,
-        sinceMs: Math.round(clock.wall() - blockedMs),
-        count: 0,
-      }
+      const sinceMs = Math.round(clock.wall() - blockedMs)
+      return { kind: 'rollout-stuck', subject: role, role, reason, sinceMs, count: 0 }
     })
   }
 

@@ -80,7 +80,7 @@ class Problems implements Reconciler {
   readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   /** The configs whose readers the members must count in the next round. */
   #counted: readonly string[] = []
-  #told = new Set<Symptom['item']>()
+  #reported = new Set<Symptom['item']>()
   #hasFindings = false
 
   constructor(options: ProblemControllerOptions, scope: Scope) {
@@ -126,7 +126,7 @@ class Problems implements Reconciler {
     ]
     const { symptoms, counted } = withReports(own, answers)
     this.#counted = counted
-    const found = bounded(this.#findings.of(this.#toldOnce(symptoms), now), now)
+    const found = bounded(this.#findings.of(this.#withoutReported(symptoms), now), now)
     const openings = await this.#openings(found)
     // If two writes concern the same record, the later one wins.
     const writes = [...this.#updates(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
@@ -140,12 +140,12 @@ class Problems implements Reconciler {
   }
 
   /** A bad change gets no separate problem once a problem of its role's processes has reported it. */
-  #toldOnce(symptoms: readonly Symptom[]): Symptom[] {
+  #withoutReported(symptoms: readonly Symptom[]): Symptom[] {
     const open = [...this.#records().values()].filter(({ record }) => !record.endedMs && record.processes.length > 0)
-    const isTold = ({ kind, item, role }: Symptom): boolean =>
-      kind === 'bad-change' && (this.#told.has(item) || open.some(({ record }) => record.role === role))
-    this.#told = new Set(symptoms.filter(isTold).map(({ item }) => item))
-    return symptoms.filter((one) => !isTold(one))
+    const isReported = ({ kind, item, role }: Symptom): boolean =>
+      kind === 'bad-change' && (this.#reported.has(item) || open.some(({ record }) => record.role === role))
+    this.#reported = new Set(symptoms.filter(isReported).map(({ item }) => item))
+    return symptoms.filter((one) => !isReported(one))
   }
 
   /** True while a problem may open or close, and while a new leader looks for an outage. */
@@ -212,16 +212,9 @@ class Problems implements Reconciler {
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
         const suspects = [...added, ...others].slice(0, limits.suspectsMax)
         const sinceMs = sinceOf(before, problem, added, platform.clock.wall())
-        const after = this.#withProfile(
-          namespace,
-          withFailures({ v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }),
-          before,
-        )
-        writes.push({
-          namespace,
-          before: this.#records().get(key)?.record,
-          after: withSpread(before, after, platform.clock.wall()),
-        })
+        const record = withFailures({ v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects })
+        const after = withSpread(before, this.#withProfile(namespace, record, before), platform.clock.wall())
+        writes.push({ namespace, before: this.#records().get(key)?.record, after })
         if (added.length > 0) await delay(platform.clock, 0, this.#scope.signal)
       }
     }
@@ -245,7 +238,7 @@ class Problems implements Reconciler {
       : record
   }
 
-  /** It asks no member which configs the processes read, so it may say yes too often. */
+  /** A cheap test that does not ask which configs the processes read, so it may have false positives. */
   #mayHaveSpread(namespace: string, before: ProblemRecord, problem: ProblemFinding['problem']): boolean {
     const { member, clock } = this.#options.platform
     return new Suspects(member.store, namespace, () => []).ofSpread(before, problem, clock.wall()).length > 0
@@ -296,7 +289,7 @@ class Problems implements Reconciler {
         v,
         storeEpoch,
         ...finding.problem,
-        // The time may have stepped back behind the beginning.
+        // The clock may have stepped back to before the problem began.
         sinceMs: isFuture(sinceMs, now.wallMs) ? finding.problem.sinceMs : sinceMs,
         suspects,
         ...(profile && { profile }),

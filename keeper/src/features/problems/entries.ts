@@ -18,14 +18,13 @@ export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecor
   else if (!wasOpen) entries.push(entryOf(after, 'problem', `again, since ${timeOf(after.sinceMs)}`))
   if (after.endedMs) {
     const seconds = Math.round((after.endedMs - after.sinceMs) / 1_000)
-    entries.push(
-      entryOf(after, 'resolved', `ended at ${timeOf(after.endedMs)}, after ${seconds} s${profileNote(after)}`),
-    )
+    const when = `ended at ${timeOf(after.endedMs)}, after ${seconds} s${profileNote(after)}`
+    entries.push(entryOf(after, 'resolved', when))
   }
   return entries
 }
 
-/** The problem's record goes soon, so its last entry leads to its profiles. One that is still being taken has no id. */
+/** The problem's record is deleted soon, so its last entry names its profiles. A pending profile has no id. */
 function profileNote({ profile, role }: ProblemRecord): string {
   if (!profile || profile.state === 'none') return ''
   if (profile.state === 'pending') return ` · keeper profile ${role} --list`

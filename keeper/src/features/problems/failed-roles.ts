@@ -16,7 +16,7 @@ const downKinds: readonly ProblemKind[] = [
   ...(['not-running', 'lost', 'away', 'unknown', 'refused'] as const),
 ]
 
-/** A process serves badly. A caller and its provider often show that together, so the provider must be first. */
+/** A process serves badly. A caller and its provider often show that together, so the provider must have shown it first. */
 const degradedKinds: readonly ProblemKind[] = ['errors', 'unmet', 'slow']
 
 /** The problems that the failure of another role can cause. */
@@ -50,20 +50,10 @@ export function failedRoles(
       const failures = name === problem.role ? [] : [...endsIn(store, name), ...problemsOf(name, others)]
       const [first] = failures.filter(isJustBefore).sort((a, b) => a.wallMs - b.wallMs)
       if (!first) return []
-      const { wallMs, author = '', reason } = first
+      const { wallMs, author = '' } = first
       const reachedMs = Math.min(wallMs, sinceMs)
-      return [
-        {
-          action: FAILURE,
-          name,
-          revision: 0,
-          wallMs,
-          reachedMs,
-          author,
-          reason: reason.slice(0, limits.eventTextChars),
-          others: 0,
-        },
-      ]
+      const reason = first.reason.slice(0, limits.eventTextChars)
+      return [{ action: FAILURE, name, revision: 0, wallMs, reachedMs, author, reason, others: 0 }]
     })
     .sort((a, b) => b.wallMs - a.wallMs)
 }

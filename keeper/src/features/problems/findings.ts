@@ -22,7 +22,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
   restored: 0,
   reverted: 0,
   'rollout-stuck': 0,
-  // These rest on several samples or requests already.
+  // These are already based on several samples or requests.
   unmet: 0,
   memory: 0,
   'no-metric': 0,
@@ -37,7 +37,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
   errors: limits.problemUnknownMs,
   'keeper-silent': limits.problemUnknownMs,
   behind: limits.problemBehindMs,
-  // The problems of its processes come first.
+  // It opens later than the problems of the processes that the change broke.
   'bad-change': limits.problemBehindMs + limits.problemFlickerMs,
 }
 
@@ -110,16 +110,8 @@ function findingOf(all: readonly [Seen, ...Seen[]], now: Now): ProblemFinding {
       (seenMs === undefined ? now.at - firstAt : seenMs - firstSeenMs) >= delayOf(kind),
   )
   const sorted = all.toSorted((a, b) => weightOf(b) - weightOf(a) || a.firstAt - b.firstAt)
-  const {
-    namespace = DEFAULT_NAMESPACE,
-    kind,
-    subject,
-    role,
-    reason,
-    facts,
-    member,
-    process,
-  } = (sorted[0] as Seen).symptom
+  const { symptom: worst } = sorted[0] as Seen
+  const { namespace = DEFAULT_NAMESPACE, kind, subject, role, reason, facts, member, process } = worst
   const reasonsDiffer = all.some(({ symptom }) => symptom.reason !== reason)
   const problem = {
     kind,

@@ -6,7 +6,7 @@ import type { Problem, ProblemKind } from '../../model/records/problem.js'
 import type { Actor } from '../../runtime/transact.js'
 
 export function keeperTroubles({ member, clock }: Actor): Pick<Problem, 'kind' | 'subject' | 'reason' | 'sinceMs'>[] {
-  // Only a keeper with a leader knows that one without is the exception.
+  // Only a keeper that has a leader can tell that another keeper is cut off, and not the whole cluster.
   const isShown = (kind: ProblemKind): boolean => kind !== 'keeper-cut-off' || hasLeader
   const { leader, trouble: own } = member.status()
   const hasLeader = leader !== 0 && own?.kind !== 'keeper-cut-off'

@@ -55,24 +55,28 @@ export class MemberReports {
     return problems
   }
 
-  /** True if a report, or the rows with a fault, would have anything to say. */
+  /** True if this member has a problem of its own, a token to report, or a process with a fault. */
   hasSymptoms(): boolean {
     return this.own(0).length + this.#ofTokens().length + this.#sources.rows.here({ onlyFaulty: true }).length > 0
   }
 
   report({ counted }: ReportRequest): MemberReport {
     const { memberName: member, quorum } = this.#platform
-    // The 0 leaves out a lost quorum. The leader learns of that from `outage`.
-    const own = this.own(0).map(({ kind, subject, role, reason, sinceMs }) => ({
-      kind,
-      subject,
-      role,
-      reason,
-      sinceMs,
-    }))
+    // The 0 leaves out a lost quorum, which the leader reads from `outage`.
+    const own = this.own(0).map(
+      ({ kind, subject, role, reason, sinceMs }): Symptom => ({
+        kind,
+        subject,
+        role,
+        reason,
+        sinceMs,
+        member,
+        count: 0,
+      }),
+    )
     return {
       member,
-      symptoms: [...own.map((one) => ({ ...one, member, count: 0 })), ...this.#ofTokens()],
+      symptoms: [...own, ...this.#ofTokens()],
       ...this.#readersOf(counted),
       outage: quorum.lastOutage,
     }
@@ -85,7 +89,7 @@ export class MemberReports {
       role: '',
       principal,
       reason,
-      // Only a further use opens the problem. The earlier ones may be those of a process that has a new token by now.
+      // Only a further use opens the problem, because the process that used the token may have a new one by now.
       seenMs: lastWallMs,
       count: 0,
     }))
@@ -97,10 +101,8 @@ export class MemberReports {
     for (const config of counted) {
       const [namespace = DEFAULT_NAMESPACE, name = ''] = config.split(' ')
       const rows = this.#sources.readerRows(namespace, name)
-      for (const { cluster, role } of [
-        ...rows,
-        ...this.#sources.sessionsOf(namespace, name).map((one) => one.identity),
-      ]) {
+      const identities = this.#sources.sessionsOf(namespace, name).map(({ identity }) => identity)
+      for (const { cluster, role } of [...rows, ...identities]) {
         const key = `${config} ${cluster}/${role}`
         readers[key] = (readers[key] ?? 0) + 1
       }

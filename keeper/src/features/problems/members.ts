@@ -1,4 +1,4 @@
-/** Asks the members for what the log does not have. */
+/** Polls the members for symptoms that are not in the log. */
 
 import { readMemberName, readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -28,8 +28,8 @@ export class MemberPoller {
   readonly #platform: Pick<Platform, 'member'>
   readonly #reports: MemberCall<ReportRequest, MemberReport>
   readonly #rows: Rows
-  /** True if a member has sent a notice, or had something to say when it was last asked. */
-  #haveNews = true
+  /** True if a member has sent a notice, or reported a symptom in the last poll. */
+  #mayHaveSymptoms = true
 
   /** `wake` asks for a round. */
   constructor({ platform, reports, sources, notices }: MemberPollerOptions, wake: () => void) {
@@ -37,20 +37,20 @@ export class MemberPoller {
     this.#reports = reports
     this.#rows = sources.rows
     notices.onNotice = () => {
-      if (!this.#haveNews) wake()
-      this.#haveNews = true
+      if (!this.#mayHaveSymptoms) wake()
+      this.#mayHaveSymptoms = true
     }
   }
 
   /**
-   * `counted` are the configs whose readers the members must count. Unless the round `needsEvidence`, it asks only if a
-   * member has news.
+   * `counted` are the configs whose readers the members must count. Unless the round `needsEvidence`, it polls only if
+   * a member may have symptoms.
    */
   async ask(counted: readonly string[], needsEvidence: boolean): Promise<Asked> {
-    if (!needsEvidence && !this.#haveNews) return { answers: [], rows: [], unreachable: [] }
-    this.#haveNews = false
+    if (!needsEvidence && !this.#mayHaveSymptoms) return { answers: [], rows: [], unreachable: [] }
+    this.#mayHaveSymptoms = false
     const asked = await this.#askAll(counted)
-    this.#haveNews ||= asked.rows.length > 0 || asked.answers.some(({ symptoms }) => symptoms.length > 0)
+    this.#mayHaveSymptoms ||= asked.rows.length > 0 || asked.answers.some(({ symptoms }) => symptoms.length > 0)
     return asked
   }
 

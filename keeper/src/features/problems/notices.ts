@@ -1,4 +1,4 @@
-/** Lets the leader stop asking members that have nothing to report. Each looks at itself, and says when it has. */
+/** Each member checks itself and notifies the leader of symptoms, so that the leader need not poll healthy members. */
 
 import { limits } from '../../base/limits.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'

@@ -2,8 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { type Health, type Moment, OUTLIVED_FACTOR } from '../../model/health.js'
-import type { Process } from '../../model/process.js'
-import { processKinds, readProcess, roleOf } from '../../model/process.js'
+import { type Process, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProblemRecord } from '../../model/records/problem.js'
@@ -18,7 +17,6 @@ import { faultsOfRow, refusedFault } from '../../model/status/row-faults.js'
 import type { ProcessStatus } from '../../model/status/status.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
-import { symptomOf } from './symptom.js'
 import type { ProblemSources, Symptom } from './types.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -109,7 +107,7 @@ export class ProcessSymptoms {
     return [...this.#hosts.values()].includes(host)
   }
 
-  /** `rows` are those in which the members see a fault. */
+  /** `rows` are the processes for which a member reports a fault. */
   symptoms(moment: Moment, rows: readonly LiveRow[]): Symptom[] {
     const store = this.#store
     const statuses = new StatusReader(store, moment, rows)
@@ -139,7 +137,7 @@ export class ProcessSymptoms {
     return [...symptoms, ...this.#ofSlots(statuses)]
   }
 
-  /** A process that its keeper has shut out did not fall silent. */
+  /** A process that its keeper refused is reported as refused, and not as lost. */
   #lossOf(path: string, sinceMs: number): Fault {
     const final = readRecord(this.#store, namespace, 'lastword', path)?.record
     const isRefused = final?.refusal && final.endedWallMs === sinceMs
@@ -220,4 +218,10 @@ export function isRecoveryUnproven(store: StoreReader, record: ProblemRecord, pa
     kind === 'blocked' ? limits.problemRestartedMs : Math.min(OUTLIVED_FACTOR * killedAfterMs, limits.crashLoopMs)
   const run = probationMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined
   return run?.state === 'running' && run.sinceWallMs > sinceMs && nowMs - run.sinceWallMs < probationMs
+}
+
+/** Converts a fault of the process at `cluster/role/instance` to a symptom. */
+export function symptomOf(process: string, { text: _text, weight: _weight, subject, ...fault }: Fault): Symptom {
+  const role = roleOf(process)
+  return { ...fault, subject: subject ?? role, role, process }
 }

@@ -30,7 +30,7 @@ interface Attempts {
 
 type Choice = Pick<ProblemCapture, 'instance' | 'seconds'> & { readonly session: string }
 
-/** The kernel's kill, and V8's abort at its heap limit. A shell reports them as the exit codes beside them. */
+/** The signals of the kernel's OOM kill and of V8's abort at its heap limit, with the exit codes that a shell reports. */
 const memorySignals = { SIGKILL: 137, SIGABRT: 134 }
 
 const suggestsLackOfMemory = ({ kind, signal, exitCode }: ProcessCause): boolean =>
@@ -48,13 +48,13 @@ export function profileKindOf(
 }
 
 /**
- * The key of a problem's capture. Every leader computes the same one. A problem may close and come back between two
- * stalls, with a later beginning, and must then find the capture that still runs.
+ * The key of a problem's capture, which is the same at every leader. It stays the same if the problem closes and reopens
+ * between two stalls, so that the reopened problem finds the running capture.
  */
 const keyOf = (record: ProblemRecord): string =>
   `${problemPath(record)} ${record.profile?.dueSinceMs ?? record.sinceMs}`
 
-/** Problems of one role with another first suspect may be about other code. */
+/** Problems share a heap profile only if they have the same role and first suspect, and so run the same code. */
 const leakOf = ({ role, suspects }: ProblemRecord): string => `${role} ${suspects[0]?.revision ?? 0}`
 
 function noteProgress(attempts: Attempts, state: 'pending' | 'none', reason: string): void {
@@ -91,7 +91,7 @@ export class ProblemProfiles {
     for (const [role, until] of this.#cooldownUntil) if (until <= now) this.#cooldownUntil.delete(role)
     const isReadable = ({ state, member = '' }: ProblemProfile): boolean =>
       state === 'taken' && !silent.includes(member)
-    // A shortage of memory and the kills that follow share a heap profile.
+    // A `memory` problem and the crashes that follow it share a heap profile.
     const heaps = new Map<string, ProblemProfile>()
     for (const record of records) {
       const profile = this.of(record)

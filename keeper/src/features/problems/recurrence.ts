@@ -1,4 +1,4 @@
-/** The beginning and the suspects of a problem that comes back. */
+/** Computes the start time and the suspects of a recurring problem. */
 
 import type { ProblemRecord, Suspect } from '../../model/records/problem.js'
 import type { ProblemFinding } from './findings.js'
@@ -14,10 +14,8 @@ export function afterRepair(
   problem: ProblemFinding['problem'],
   nowMs: number,
 ): ProblemRecord | undefined {
-  const {
-    endedMs = 0,
-    suspects: [first],
-  } = before
+  const { endedMs = 0 } = before
+  const [first] = before.suspects
   const suspects = finder.of({ ...problem, sinceMs: nowMs })
   const [newest] = suspects
   const wasRepaired = suspects.some(
@@ -28,7 +26,7 @@ export function afterRepair(
   return { v: 1, storeEpoch: before.storeEpoch, ...problem, sinceMs, suspects }
 }
 
-/** When a problem began. One that came back began after its end, and none began before one of its new suspects. */
+/** When a problem began: never before its previous end, and never before one of its new suspects. */
 export function sinceOf(
   before: ProblemRecord | undefined,
   problem: ProblemFinding['problem'],

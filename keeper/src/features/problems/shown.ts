@@ -24,7 +24,7 @@ export function shownProblems(platform: Platform, own: readonly Problem[], names
   const troubles = keeperTroubles(platform).map((one) => problemOf(one.kind, one.subject, one))
   for (const one of [...own, ...troubles])
     all.set(problemPath(one), { ...one, sinceMs: recorded.get(problemPath(one))?.sinceMs ?? one.sinceMs })
-  // A key is `KIND/SUBJECT`. The general low-disk alarm has no subject, and gives way to that of a named member.
+  // A key is `KIND/SUBJECT`. The low-disk alarm of a named member replaces the general one, which has no subject.
   if ([...all.values()].some(({ kind, subject }) => kind === 'disk-low' && subject !== '')) all.delete('disk-low/')
   // `spare` is how many more keepers may fail. Without a quorum it is negative.
   for (const [path, one] of all.has('no-leader/') ? all : [])
@@ -49,7 +49,7 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
   // `undo` reverts the first suspect (the likeliest cause), so hide it if that change is hidden.
   const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
   const profile = !problem.profile?.instance || mayRead(problem.profile.instance) ? problem.profile : undefined
-  // The list that leaves a process out may be another team's.
+  // The config whose list omits the process may belong to another team.
   const shownSubject = kind === 'unlisted' && !mayRead(subject) ? role : subject
   const reason =
     kind === 'reverted' ? reasonFor(rights, store, { author: KEEPER_AUTHOR, reason: problem.reason }) : problem.reason

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { hashFor } from '../../model/audience.js'
 import { deliversSecret } from '../../model/env-secrets.js'
 import { instanceOf, readProcess } from '../../model/process.js'
@@ -39,7 +40,7 @@ interface StoredChangeSet {
   readonly record: ChangeSetRecord
 }
 
-/** A value that breaks only a start shows as one of these, however long ago it came. */
+/** A change that breaks only the start of a process causes these problems at the next start, however old it is. */
 const kindsOfStarts: ReadonlySet<ProblemKind> = new Set(['crashing', 'start-failed'])
 
 /** The time of the oldest change that can be a suspect. */
@@ -68,14 +69,14 @@ export class Suspects {
   of(problem: ProblemScope): Suspect[] {
     if (problem.kind === 'refused') return this.#ofAccess(problem)
     if (problem.role === '' || ['token', 'crowded', 'fenced', 'drain-stuck'].includes(problem.kind)) return []
-    // The newest change of a way back is the undo, which must stay.
+    // If a revert is stuck, the newest change is the undo, which must not be undone.
     if (problem.kind === 'rollout-stuck' && !problem.rollout) return []
     // A process that is behind may hang on an earlier revision than the wanted one.
     const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (!own) return this.#reaching(problem).slice(0, limits.suspectsMax)
     const runs = problem.config?.runs
     if (!runs) return [own]
-    // The refused value also has each earlier change that the process has never run.
+    // The refused value also contains the earlier changes that the process has never run.
     const neverRun = this.#reaching(problem).filter(({ revision }) => revision > runs && revision < own.revision)
     return [own, ...neverRun].slice(0, limits.suspectsMax)
   }
@@ -89,8 +90,8 @@ export class Suspects {
   }
 
   /**
-   * The new suspects of a known problem that has grown: the changes that have just reached its added processes. Without
-   * them, one process that is sick for long would hide the cause of its role's outage.
+   * The new suspects of an open problem that has spread: the changes that have just reached its added processes. Without
+   * them, one process with an old fault would hide the cause of its role's outage.
    */
   ofSpread(before: Problem, problem: ProblemScope & Pick<Problem, 'count'>, nowMs: number): Suspect[] {
     if (problem.count <= before.count || before.suspects[0]?.action === FAILURE) return []
@@ -109,9 +110,9 @@ export class Suspects {
     return kind === 'unlisted' ? this.#changesOf(subject, sinceMs) : []
   }
 
-  /** An access file applies at once, so only its last change can be the cause. */
+  /** The access file applies at once, so only its last change can be the cause. */
   #ofAccess({ role, sinceMs, isOfCredential }: ProblemScope): Suspect[] {
-    // A refusal without a role is that of a token that has ended.
+    // A refusal without a role is about an expired or revoked token.
     return role === '' || isOfCredential ? [] : this.#changesOf(ACCESS_CONFIG, sinceMs).slice(0, 1)
   }
 
@@ -123,11 +124,11 @@ export class Suspects {
   }
 
   #setsBefore(sinceMs: number): StoredChangeSet[] {
-    return this.#newestSets().filter(({ record }) => record.wallMs <= sinceMs && !this.#runsRevertedChange(record))
+    return this.#newestSets().filter(({ record }) => record.wallMs <= sinceMs && !this.#isRevert(record))
   }
 
   /** The undo of a change that was never proven is no suspect, because it restores the values that worked. */
-  #runsRevertedChange({ undoes, author }: ChangeSetRecord): boolean {
+  #isRevert({ undoes, author }: ChangeSetRecord): boolean {
     if (undoes === undefined) return false
     const undone = this.#newestSets().find(({ record }) => record.id === undoes)
     const isUnproven = undone && readWatched(this.#store, undone.revision)?.record.end?.as === 'went-back'
@@ -140,7 +141,7 @@ export class Suspects {
     if (revision === undefined) return undefined
     // The revision that a process refuses may also be that of a step of a rollout.
     const record = readRecord(this.#store, this.#namespace, 'changeset', revisionSuffix(revision))?.record
-    if (!record || this.#runsRevertedChange(record)) return undefined
+    if (!record || this.#isRevert(record)) return undefined
     const name = config ? subject : readRollout(this.#store, this.#namespace, record.id)?.part(role)?.names[0]
     return suspectOf({ revision, record }, name ?? record.names[0] ?? '', record.wallMs)
   }
@@ -222,17 +223,14 @@ export class Suspects {
 
   /** Returns a config as the revision wrote it, followed by its previous version. */
   #versionsAt(name: string, revision: number): readonly (ConfigRecord | undefined)[] {
-    const known = this.#versions.get(`${revision} ${name}`)
-    if (known) return known
-    const { key } = recordRange(this.#namespace, 'history', name)
-    const rangeEnd = recordKey(this.#namespace, 'history', name, revisionSuffix(revision + 1))
-    const versions = this.#store
-      .range('system', { ...everything, key, rangeEnd, limit: 2, sortTarget: 'key', sortOrder: 'descend' })
-      .kvs.map(({ value }) => decodeRecord('history', value).config)
+    return getOrInsert(this.#versions, `${revision} ${name}`, () => {
+      const { key } = recordRange(this.#namespace, 'history', name)
+      const rangeEnd = recordKey(this.#namespace, 'history', name, revisionSuffix(revision + 1))
+      const range = { ...everything, key, rangeEnd, limit: 2 }
+      const { kvs } = this.#store.range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
       // The key range of the config `a/b` also contains the history of `a/b/1`.
-      .filter((config) => config.name === name)
-    this.#versions.set(`${revision} ${name}`, versions)
-    return versions
+      return kvs.map(({ value }) => decodeRecord('history', value).config).filter((config) => config.name === name)
+    })
   }
 
   #secrets(problem: ProblemScope, affected: readonly Affected[]): Suspect[] {
@@ -250,16 +248,8 @@ export class Suspects {
         affected.some(({ labels }) => config.name === roleFileName(`${labels.cluster}/${labels.role}`))
       if (!this.#withSecrets.some((config) => deliversSecret(config, name) && (isRead(config) || isOfRole(config))))
         return []
-      return {
-        revision: kv.modRevision,
-        wallMs,
-        reachedMs: wallMs,
-        action: SECRET_ACTION,
-        author,
-        reason,
-        name,
-        others: 0,
-      }
+      const revision = kv.modRevision
+      return { revision, wallMs, reachedMs: wallMs, action: SECRET_ACTION, author, reason, name, others: 0 }
     })
   }
 

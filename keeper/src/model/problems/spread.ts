@@ -1,9 +1,9 @@
-/** Says since when a problem concerns a process, because an old problem must not excuse the victims of a new change. */
+/** Tracks since when a problem affects each process, so that an old problem does not hide the harm of a new change. */
 
 import { roleOf } from '../process.js'
 import type { ProblemRecord } from '../records/problem.js'
 
-/** A problem names only its first processes. If it has more, its role stands for all the others. */
+/** A problem lists only its first processes. If it has more, its role represents all the others. */
 const membersOf = ({ role, processes, count }: ProblemRecord): readonly string[] =>
   count > processes.length ? [...processes, role] : processes
 

@@ -95,12 +95,8 @@ export class PublisherLease {
         // The lease id is a random positive 63-bit number. The low bit is set, because 0 means no lease.
         const id = (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 1n) | 1n
         tx.grants.push({ kind: 'leaseGrant', id, ttlSeconds: limits.publisherLeaseTtlSeconds })
-        tx.set(
-          'seat',
-          source,
-          { v: 1, member: member.status().identity.memberId, name, directory, sinceWallMs: tx.wallMs },
-          id,
-        )
+        const { memberId } = member.status().identity
+        tx.set('seat', source, { v: 1, member: memberId, name, directory, sinceWallMs: tx.wallMs }, id)
       })
     return limits.publisherLeaseCheckMs
   }

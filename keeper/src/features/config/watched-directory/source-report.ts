@@ -77,12 +77,8 @@ export class SourceReport {
       this.#logged = ''
       logger.info({ ...fields, revision, changeSet, configs: deltas.map(({ name }) => name) }, `published r${revision}`)
     }
-    if (held.length > 0)
-      this.#logOnce(
-        'warn',
-        { ...fields, code: 'E_HELD', held },
-        `left unchanged, because they are held: ${held.join(', ')}`,
-      )
+    const message = `left unchanged, because they are held: ${held.join(', ')}`
+    if (held.length > 0) this.#logOnce('warn', { ...fields, code: 'E_HELD', held }, message)
   }
 
   #logOnce(level: 'info' | 'warn', fields: object, message: string): void {

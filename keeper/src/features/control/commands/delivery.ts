@@ -49,8 +49,8 @@ export class CommandDelivery implements Controller {
     const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {
       const session = this.#options.sessions.at(path)
-      if (session?.identity.incarnation !== incarnation) missed.push(path)
-      else if (session.life && session.connected) await this.#begin(session, delivery)
+      const isTarget = session?.identity.incarnation === incarnation
+      if (isTarget && session.life && session.connected) await this.#begin(session, delivery)
       else missed.push(path)
     }
     return missed

@@ -68,11 +68,9 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
     const targets = found
       .filter(({ path }) => !done.has(path))
       .map(({ path, record }) => ({ path, incarnation: record.identity.incarnation }))
-    if (targets.length > limits.commandTargetsMax)
-      throw new KeeperError(
-        'E_TOO_MANY',
-        `${targets.length} processes: a command is for at most ${limits.commandTargetsMax}`,
-      )
+    const { commandTargetsMax } = limits
+    if (targets.length > commandTargetsMax)
+      throw new KeeperError('E_TOO_MANY', `${targets.length} processes: a command is for at most ${commandTargetsMax}`)
     const record: CommandRecord = {
       v: 1,
       id,

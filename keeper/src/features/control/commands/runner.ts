@@ -100,11 +100,8 @@ export class CommandRunner implements Reconciler {
       if (isCancelled) this.#cancelRun(known)
       return
     }
-    const answered = new Set(
-      readAnswers(this.#options.member.store, id).flatMap(({ attempt, path }) =>
-        attempt === record.attempt ? [path] : [],
-      ),
-    )
+    const stored = readAnswers(this.#options.member.store, id).filter(({ attempt }) => attempt === record.attempt)
+    const answered = new Set(stored.map(({ path }) => path))
     const run: Run = { record, isInherited, answered, asked: new Map(), progress: new Map(), unwritten: [] }
     this.#runs.set(id, run)
     this.#advance(run)
@@ -129,14 +126,9 @@ export class CommandRunner implements Reconciler {
       // An earlier leader may have sent an inherited command to this target, so the target must get the cancellation.
       if (record.cancelledBy !== undefined && !run.isInherited)
         this.#settle(run, refused(target, `cancelled by ${record.cancelledBy}`))
-      else if (!this.#sessionOf(target))
-        this.#settle(
-          run,
-          run.isInherited
-            ? unknown(target, 'it ended without an answer')
-            : refused(target, 'it ended before it was asked'),
-        )
-      else next.push(target)
+      else if (this.#sessionOf(target)) next.push(target)
+      else if (run.isInherited) this.#settle(run, unknown(target, 'it ended without an answer'))
+      else this.#settle(run, refused(target, 'it ended before it was asked'))
     }
     this.#dispatch(run, next)
     if (needsWrite(run)) this.#scope.wake()
@@ -178,10 +170,8 @@ export class CommandRunner implements Reconciler {
   }
 
   #cancelRun(run: Run): void {
-    this.#dispatch(
-      run,
-      run.record.targets.filter(({ path }) => run.asked.has(path)),
-    )
+    const asked = run.record.targets.filter(({ path }) => run.asked.has(path))
+    this.#dispatch(run, asked)
     this.#advance(run)
   }
 

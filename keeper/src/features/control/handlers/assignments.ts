@@ -71,7 +71,7 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
   for (const [path, task] of waiting) {
     if (running >= limits.eventsAtOnceMax) return
     const leftMs = (task.notBeforeWallMs ?? 0) - now
-    // A longer wait than any pause is left over from a time that has stepped back.
+    // A wait that is longer than any backoff is left over from before the clock stepped back.
     if (leftMs > 0 && !isFuture(leftMs, Math.max(limits.handlerRetryMsMax, minuteMs))) continue
     const { event, next, attempt, failures, reason } = task
     const unassigned = { v: 1, event, ...(next && { next }), attempt } as const

@@ -167,11 +167,10 @@ class EventQueue implements Reconciler {
     if (before?.session !== undefined) tasks.set(path, { ...before, next: event })
     else if (before || tasks.size < limits.eventsWaitingMax)
       tasks.set(path, { v: 1, event, attempt: before?.attempt ?? 0 })
-    else
-      this.#options.logger.warn(
-        { event: event.id },
-        `${limits.eventsWaitingMax} events wait for ${roleOf(path)}: dropped`,
-      )
+    else {
+      const text = `${limits.eventsWaitingMax} events wait for ${roleOf(path)}: dropped`
+      this.#options.logger.warn({ event: event.id }, text)
+    }
   }
 
   /** Adds a task for the newest firing of each due schedule. Returns the next record, and the time of the next firing. */
@@ -189,7 +188,7 @@ class EventQueue implements Reconciler {
     for (const [key, schedule] of schedules) {
       const [last, spans, known] = [before.schedules[key], before.fired?.[key], role.firings.get(key)]
       if (last === undefined) continue
-      // The time has stepped back. The schedule goes on from now, without the firings that it has had.
+      // The clock has stepped back. The schedule continues from now, and skips the times at which it has already fired.
       if (isFuture(last, tx.wallMs)) {
         advance(key, tx.wallMs, spansUpTo(spans, last))
         continue
@@ -201,13 +200,8 @@ class EventQueue implements Reconciler {
       const newest = Math.max(next, newestFiring(schedule, tx.wallMs) ?? next)
       const atWallMs = spanWith(spans, newest) ? next : newest
       advance(key, newest, withFired(spans, atWallMs === next ? last : undefined, atWallMs))
-      const event = {
-        id: `schedule:${shortHash(key)}:${atWallMs}`,
-        kind: 'schedule',
-        schedule: key,
-        atWallMs,
-        labels: {},
-      }
+      const id = `schedule:${shortHash(key)}:${atWallMs}`
+      const event = { id, kind: 'schedule', schedule: key, atWallMs, labels: {} }
       this.#add(tasks, `${role.name}/schedule/${shortHash(key)}`, event)
     }
     return { handling, dueAt }

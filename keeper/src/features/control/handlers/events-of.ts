@@ -52,12 +52,8 @@ function lifeEvents({ kv, prevKv }: Event, path: string, store: StoreReader): Su
     return [instanceEvent(`instance.${now.state}`, path, kv.modRevision, labelsOf(store, path))]
   // A standby reports the epoch of the slot that it last released. Without an epoch, it has released none.
   if (now.state !== 'standby' || now.epoch === undefined) return []
-  return freedSlotEvents(
-    path,
-    kv.modRevision,
-    store,
-    ({ epoch, instance }) => epoch === now.epoch && instance === instanceOf(path),
-  )
+  const wasHeld = ({ epoch, instance }: SlotRecord): boolean => epoch === now.epoch && instance === instanceOf(path)
+  return freedSlotEvents(path, kv.modRevision, store, wasHeld)
 }
 
 /**
@@ -83,7 +79,7 @@ function slot({ kv, prevKv }: Event, path: string, store: StoreReader): SubjectE
   const { epoch, instance } = decodeRecord('slot', kv.value)
   if (prevKv && decodeRecord('slot', prevKv.value).epoch === epoch) return []
   const role = roleOf(path)
-  const number = Number(path.slice(role.length + 1))
+  const number = Number(instanceOf(path))
   const labels = labelsOf(store, `${role}/${instance}`)
   return [slotEvent('slot.taken', role, instance, { number, epoch }, kv.modRevision, labels)]
 }
@@ -98,10 +94,9 @@ function freedSlotEvents(
   const role = roleOf(path)
   return readRecords(store, DEFAULT_NAMESPACE, 'slot', ...role.split('/'))
     .filter(({ record }) => wasHeld(record))
-    .map(({ path: slotPath, record: { epoch, instance } }) => {
-      const number = Number(slotPath.slice(role.length + 1))
-      return slotEvent('slot.free', role, instance, { number, epoch }, revision, {})
-    })
+    .map(({ path: slotPath, record: { epoch, instance } }) =>
+      slotEvent('slot.free', role, instance, { number: Number(instanceOf(slotPath)), epoch }, revision, {}),
+    )
 }
 
 type Details = Omit<HandlerEvent, 'id' | 'labels'>

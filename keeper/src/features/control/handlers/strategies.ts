@@ -1,5 +1,4 @@
 import type { Plain } from '@keeper/proto'
-import type { CancelTimer } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { hasRoom } from '../../../base/shares.js'
@@ -113,19 +112,12 @@ export class Strategies {
     this.#late.set(session, this.#platform.clock.monotonic() + limits.strategyLateMs)
   }
 
-  #askHere({ session, question }: StrategyRequest): Promise<Reply> {
+  async #askHere({ session, question }: StrategyRequest): Promise<Reply> {
     const id = ++this.#ids
+    if (!hasRoom(limits.strategyAsksMax, this.#pending.size, () => this.#pendingAt(session).length))
+      throw new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} requests wait for strategies already`)
     return new Promise<Reply>((resolve, reject) => {
-      let cancel: CancelTimer = () => {}
-      const finish = (reply: Reply) => {
-        cancel()
-        this.#pending.delete(id)
-        resolve(reply)
-      }
-      if (!hasRoom(limits.strategyAsksMax, this.#pending.size, () => this.#pendingAt(session).length))
-        return reject(new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} requests wait for strategies already`))
-      this.#pending.set(id, { session, resolve: finish })
-      cancel = this.#platform.clock.setTimer(limits.strategyMs, () => {
+      const cancel = this.#platform.clock.setTimer(limits.strategyMs, () => {
         this.#markLate(session)
         this.#pending.delete(id)
         // Retry the requests queued behind this one at another process.
@@ -134,6 +126,12 @@ export class Strategies {
           new KeeperError('E_TIMEOUT', `strategy ${question.strategy} did not answer within ${limits.strategyMs} ms`),
         )
       })
+      const finish = (reply: Reply) => {
+        cancel()
+        this.#pending.delete(id)
+        resolve(reply)
+      }
+      this.#pending.set(id, { session, resolve: finish })
       const whole = { strategy: '', near: {}, except: {}, ...question }
       if (!this.#serving.ask(session, { id, question: whole })) finish({ moved: true })
     })
