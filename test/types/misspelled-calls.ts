@@ -2,10 +2,9 @@
 
 import type { ApplyHeader } from '@keeper/proto'
 import type { Context } from '../../keeper/src/cli/context.js'
-import { fetchPlan } from '../../keeper/src/client/applying.js'
+import { fetchPlan, sendEdit } from '../../keeper/src/client/applying.js'
 import { exact } from '../../keeper/src/client/exact.js'
 import { followStream } from '../../keeper/src/client/repeating.js'
-import { sendEdit } from '../../keeper/src/client/send-edit.js'
 import { required } from '../../keeper/src/features/console/query.js'
 import type { RequestContext } from '../../keeper/src/features/console/question.js'
 

@@ -1,13 +1,13 @@
-import type { ActionView__Output } from '@keeper/proto'
+import type { ActionView__Output, SetStoppedResponse__Output, StoppingProcess__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { untilFinished } from './placements.js'
 import type { ClientContext, Unfinished } from './types.js'
 
 export interface ActionWait {
   readonly timeoutMs: number | undefined
-  /** For how long the keepers may be silent. Default: for ever. */
+  /** How long the keepers may fail to answer. Default: no limit. */
   readonly silentMs?: number | undefined
-  /** What the progress names once only the watch is left. */
+  /** What the progress line shows once all processes are up, and only the watch remains. */
   readonly watched: Unfinished
 }
 
@@ -34,4 +34,22 @@ export async function awaitAction(
   if (!(end instanceof KeeperError)) return { view }
   if (end.code !== 'E_TIMEOUT') throw end
   return { view, timeout: end }
+}
+
+/** True if the keepers will never see this process end: its host is lost, or it was started again. */
+const isHopeless = ({ state }: StoppingProcess__Output): boolean => state === 'lost' || state === 'started'
+
+/** Waits until the keepers have seen the end of each process. Returns those that may still run. Rejects with E_TIMEOUT. */
+export async function untilEnded(
+  context: ClientContext,
+  { processes, revision }: SetStoppedResponse__Output,
+  timeoutMs: number,
+): Promise<readonly StoppingProcess__Output[] | 'interrupted'> {
+  const { client, namespace } = context
+  let left: readonly StoppingProcess__Output[] = []
+  const unfinished = async (): Promise<StoppingProcess__Output[]> => {
+    left = (await client.call('operations', 'Stopping', { namespace, processes, revision })).processes
+    return left.filter((one) => !isHopeless(one))
+  }
+  return (await untilFinished(context, unfinished, timeoutMs)) === 'done' ? left : 'interrupted'
 }

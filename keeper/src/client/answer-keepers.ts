@@ -12,7 +12,7 @@ export async function answerKeepers(
   answer: Answering,
   signal: AbortSignal,
 ): Promise<void> {
-  // The check of the release would be denied to an agent at 0.14.0, and show in the timeline.
+  // A keeper of 0.14.0 would deny the release check to an agent, and record the denial in the timeline.
   const options = { tls, token: process.env.KEEPER_TOKEN || undefined, tokenFile, takesAnyRelease: true }
   const follow = async (client: KeeperClient): Promise<void> => {
     const asks = await client.watch('deploy', 'Questions', { host })

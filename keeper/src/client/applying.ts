@@ -1,5 +1,6 @@
 import type {
   ApplyHeader,
+  EditHeader,
   Exact,
   PlannedConfig__Output,
   PlanPiece__Output,
@@ -13,7 +14,7 @@ import { WAY_BACK_RULE } from '../model/sources.js'
 import { exact } from './exact.js'
 import { authorOf } from './git/author.js'
 import { originOf, sendAnswering } from './git/checkout.js'
-import { sendTree } from './send-tree.js'
+import { pieces, sendStreamed, sendTree } from './send-tree.js'
 import type { ClientContext, Notify } from './types.js'
 
 export interface DirectoryOptions {
@@ -80,6 +81,22 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
 }
 
-/** True if the files have taken a rollout back, which needs no change set. */
+/** True if the files have reverted a running rollout. The keeper creates no change set for that. */
 export const hasReverted = ({ diagnostics }: PublishResult__Output): boolean =>
   diagnostics.some(({ rule }) => rule === WAY_BACK_RULE)
+
+/** Sends the new text of one file of a live config, and retries until a keeper responds. */
+export async function sendEdit<Header extends Sendable<EditHeader>>(
+  context: ClientContext,
+  header: Exact<Header, EditHeader>,
+  file: { readonly path: string; readonly bytes: Uint8Array },
+): Promise<PublishResult__Output> {
+  const open = (requestId: string) => context.client.stream('changes', 'Edit', requestId)
+  const [result] = await sendStreamed(context, open, async (stream) => {
+    await stream.write<{ header: Sendable<EditHeader> }>({ header })
+    for (const piece of pieces(file)) await stream.write({ file: piece })
+    stream.end()
+  })
+  if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
+  return result
+}

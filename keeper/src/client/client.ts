@@ -29,9 +29,9 @@ const OWN_RELEASE = { 'keeper-release': versionNumber }
 /** The usual first calls of commands. They change nothing, so they need not wait for the check of the release. */
 const reads: ReadonlySet<string> = new Set(['Status', 'List', 'Get', 'History', 'Ledger', 'Pending', 'Hosts', 'Range'])
 
-/** What a client may ask endpoints before it admits one. */
+/** The calls that `admit` may make to an endpoint. */
 export interface EndpointQuestions {
-  /** Sends no token. With a hash that it lacks, a keeper needs a quorum. */
+  /** Sends no token. A keeper that does not know `tokenHash` needs a quorum to answer. */
   identity(endpoint: string, tokenHash?: string, waitMs?: number): Promise<ResponseOf<'cluster', 'Identify'>>
 }
 
@@ -112,7 +112,7 @@ export class KeeperClient {
     return identity
   }
 
-  /** Calls share one check of an admitted endpoint. One that has failed is repeated by the next call. */
+  /** Concurrent calls share one release check for each endpoint. The next call repeats a check that has failed. */
   async #checkRelease(endpoint: string, waitMs = this.#deadlineMs): Promise<void> {
     if (this.#options.takesAnyRelease) return
     const call = { request: {}, waitMs }
@@ -131,7 +131,7 @@ export class KeeperClient {
     })
   }
 
-  /** A read goes out beside the check of the release, and its outcome counts only after that. */
+  /** Sends a read in parallel with the release check, and returns its response only after the check has passed. */
   async #checkedCall<Response>(endpoint: string, call: UnaryCall): Promise<Response> {
     await this.#admitAt(endpoint)
     const early = reads.has(call.method) ? this.#unary<Response>(endpoint, call) : undefined
@@ -166,7 +166,7 @@ export class KeeperClient {
     return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
-  /** Makes later calls try the keeper that answered last after all others. False if no new one connects. */
+  /** Moves the keeper that answered last to the end of the order. False if no untried keeper connects. */
   async passOver(): Promise<boolean> {
     if (this.#passedOver.has(this.#answeredLast)) return false
     this.#moveToEnd(this.#answeredLast)
@@ -209,8 +209,9 @@ export class KeeperClient {
     method: Method,
     request: Exact<Given, RequestOf<Service, Method>>,
   ): Promise<ResponseStream<ResponseOf<Service, Method>>> {
-    const { client, definition, endpoint } = await this.#connected(service, method)
-    const call = client.makeServerStreamRequest(
+    const endpoint = await this.#checkedEndpoint()
+    const definition = methodDefinition(service, method)
+    const call = this.#client(endpoint).makeServerStreamRequest(
       definition.path,
       definition.requestSerialize,
       definition.responseDeserialize,
@@ -228,9 +229,10 @@ export class KeeperClient {
     /** An option of the request that a keeper of the previous release would ignore. */
     newOption?: string,
   ): Promise<StreamCall<RequestOf<Service, Method>, ResponseOf<Service, Method>>> {
-    const { client, definition, endpoint } = await this.#connected(service, method)
+    const endpoint = await this.#checkedEndpoint()
+    const definition = methodDefinition(service, method)
     if (newOption && !(await this.#identity(endpoint)).release) throw unknownOptionError(endpoint, newOption)
-    const call = client.makeBidiStreamRequest(
+    const call = this.#client(endpoint).makeBidiStreamRequest(
       definition.path,
       definition.requestSerialize,
       definition.responseDeserialize,
@@ -243,7 +245,7 @@ export class KeeperClient {
   /** After a keeper failure, moves its endpoint to the end, because a hung keeper still looks connected. */
   #markFailed(endpoint: string, error: KeeperError): void {
     if (!isKeeperFailure(error)) return
-    // It may come back as another release.
+    // The keeper may restart with another release.
     this.#identities.delete(endpoint)
     this.#releaseChecks.delete(endpoint)
     this.#failing.add(endpoint)
@@ -280,12 +282,7 @@ export class KeeperClient {
     })
   }
 
-  async #connected(service: ServiceName, method: string) {
-    const endpoint = await this.#checkedEndpoint()
-    return { client: this.#client(endpoint), definition: methodDefinition(service, method), endpoint }
-  }
-
-  /** Goes on to the next keeper if one fails during the checks. It has not got the request yet. */
+  /** Tries the next keeper if one fails during the checks. That is safe, because the request is not sent yet. */
   async #checkedEndpoint(): Promise<string> {
     for (let left = this.#endpoints.length; ; left--) {
       const endpoint = await this.#connectedEndpoint()

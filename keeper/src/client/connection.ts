@@ -14,7 +14,7 @@ export interface ConnectionOptions {
   tokenFile?: string | undefined
 }
 
-/** The variable that gives each of them its default. */
+/** The environment variable that gives each option its default. */
 export const connectionVariables: Readonly<Record<keyof ConnectionOptions, string>> = {
   endpoints: 'KEEPER_ENDPOINTS',
   cacert: 'KEEPER_CACERT',
@@ -27,7 +27,7 @@ export const connectionVariables: Readonly<Record<keyof ConnectionOptions, strin
 
 export interface ConnectionSettings extends ClientOptions {
   readonly endpoints: readonly string[]
-  /** For a site with a token: the refusal of an address that must not get the token, whatever answers there. */
+  /** For a site with a token: returns an error if this address must not get the token. */
   readonly refusalOf?: (address: string) => KeeperError | undefined
 }
 

@@ -1,4 +1,4 @@
-/** Waits for a change, and returns what the keepers have said last. */
+/** Waits for a change, and returns the keepers' last report on it. */
 
 import type { FollowRequest, FollowView__Output, RolloutView__Output } from '@keeper/proto'
 import { KeeperError } from '../base/errors.js'
@@ -59,7 +59,7 @@ export async function awaitChange(context: ClientContext, changed: Changed, wait
   return { ...rolled, view: await awaitProcesses(context, changed, { ...wait, timeoutMs }) }
 }
 
-/** `inconclusive`: the time is over, or a doubt stands against the goal. */
+/** `inconclusive`: the wait has timed out, or the goal is reached but the verdict is inconclusive. */
 export type WaitOutcome = 'reached' | 'bad' | 'inconclusive' | 'needs-restart' | 'interrupted'
 
 export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
@@ -75,7 +75,7 @@ export function outcomeOf({ rollouts, view, goal }: Waited): WaitOutcome {
   return view.needsRestart > 0 && view.applied + view.needsRestart === view.processes ? 'needs-restart' : 'inconclusive'
 }
 
-/** A verdict that stands against a reached goal. The goal misses bystanders, and skips the silent. */
+/** The verdict that overrules a reached goal. The goal counts neither silent processes nor processes without the change. */
 export function objectionTo({ enough, verdict }: FollowView__Output): 'bad' | 'inconclusive' | undefined {
   if (!enough || !verdict) return undefined
   if (verdict.state === 'bad') return 'bad'
@@ -84,18 +84,13 @@ export function objectionTo({ enough, verdict }: FollowView__Output): 'bad' | 'i
 
 export const isUnreached = ({ have, silent }: RolloutView__Output): boolean => have === 0 && silent > 0
 
-/** A majority waits for the end of a rollout, for as long as that moves. Any other goal ends when it is reached. */
+/** Waits for the end of the rollout while it makes progress, if the goal is a majority. A smaller goal ends the wait once it is reached. */
 export async function awaitRollout(context: ClientContext, changed: Changed, wait: WaitGoal): Promise<Waited> {
   const deadline = wait.hasDefaultTimeout ? Number.POSITIVE_INFINITY : performance.now() + wait.timeoutMs
   const request = () => ({ namespace: context.namespace, target: `r${changed.revision}` })
   let before: Rollouts = []
-  for await (const { rollouts } of followStream(
-    context,
-    'rollouts',
-    'Watch',
-    request,
-    () => performance.now() < deadline,
-  )) {
+  const mayWait = (): boolean => performance.now() < deadline
+  for await (const { rollouts } of followStream(context, 'rollouts', 'Watch', request, mayWait)) {
     const state = rollouts[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
     if (state === 'reverted' || state === 'done' || rollouts.some(hasFailedAndStays)) return { rollouts }
@@ -114,13 +109,13 @@ export async function awaitRollout(context: ClientContext, changed: Changed, wai
 const hasFailedAndStays = ({ verdict }: RolloutView__Output): boolean =>
   verdict?.state === 'bad' && verdict.fate === 'stays'
 
-/** Only a restart that nothing has ordered can move it. */
+/** True if the rollout waits for a restart that only an operator can start. */
 const awaitsOperator = ({ verdict }: RolloutView__Output): boolean =>
   isHalted(verdict) && verdict?.cause === 'needs-restart'
 
 const isStill = ({ state, verdict }: RolloutView__Output): boolean => state === 'paused' || isHalted(verdict)
 
-/** `blockedMs` is the age of a doubt, also before it halts. A bad rollout stays while control is paused. */
+/** `blockedMs` is above 0 as soon as the rollout is blocked, even before it halts. A bad rollout stays while control is paused. */
 const isInDoubt = (view: RolloutView__Output): boolean =>
   isStill(view) || view.braked || view.blockedMs > 0 || view.verdict?.state === 'bad'
 
@@ -147,13 +142,8 @@ async function awaitProcesses(context: ClientContext, changed: Changed, wait: Wa
   do {
     const deadline = performance.now() + wait.timeoutMs
     const request = () => requestOf(context, changed, wait, Math.max(1, Math.ceil(deadline - performance.now())))
-    for await (const next of followStream(
-      context,
-      'changes',
-      'Follow',
-      request,
-      () => isExtended() || performance.now() < deadline,
-    )) {
+    const mayWait = (): boolean => isExtended() || performance.now() < deadline
+    for await (const next of followStream(context, 'changes', 'Follow', request, mayWait)) {
       view = next
       context.notify({ kind: 'followed', view })
       if (view.ended) break
@@ -194,7 +184,7 @@ const requestOf = (
 
 const VIEW_TIMEOUT_MS = 15_000
 
-/** One whole view. Only a keeper of 0.14.0 reads `watchMs`: it judges from one such call to the next. */
+/** Fetches one complete view. Only a keeper of 0.14.0 reads `watchMs`, because it computes its verdict across repeated calls. */
 export async function viewNow(
   context: ClientContext,
   changed: Changed,
@@ -202,13 +192,7 @@ export async function viewNow(
   watchMs?: number,
 ): Promise<FollowView__Output | undefined> {
   const request = () => ({ ...requestOf(context, changed, wait, 1), ...(watchMs !== undefined && { watchMs }) })
-  for await (const view of followStream(
-    context,
-    'changes',
-    'Follow',
-    request,
-    (silentMs) => silentMs < VIEW_TIMEOUT_MS,
-  ))
-    if (view.ended) return view
+  const mayWait = (silentMs: number): boolean => silentMs < VIEW_TIMEOUT_MS
+  for await (const view of followStream(context, 'changes', 'Follow', request, mayWait)) if (view.ended) return view
   return undefined
 }

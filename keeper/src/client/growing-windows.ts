@@ -9,7 +9,7 @@ import type { ChannelOptions } from '@grpc/grpc-js'
 import { ReceiveWindow } from '@keeper/proto/wire'
 import { limits } from '../base/limits.js'
 
-/** A limit of session memory that means none, as the default of grpc-js does, and that no other caller uses. */
+/** The mark is a value of `maxSessionMemory`. It is effectively unlimited, like the default of grpc-js, and no other caller uses it. */
 const MARK = Number.MAX_SAFE_INTEGER - 1
 
 let isWrapped = false
@@ -23,8 +23,8 @@ export function growingWindows(): ChannelOptions {
 function wrapConnect(): void {
   const { connect } = http2
   http2.connect = ((authority: string, options?: ClientSessionOptions, listener?: () => void): ClientHttp2Session => {
-    if (options?.maxSessionMemory !== MARK) return connect(authority, options, listener)
     const session = connect(authority, options, listener)
+    if (options?.maxSessionMemory !== MARK) return session
     countAnswers(session)
     endWhenSilent(session)
     return session

@@ -1,4 +1,4 @@
-/** Finds the processes whose next start may meet a value that they do not run today. */
+/** Finds the processes that run an older value than the live one. Their next start may get the live value. */
 
 import type { LedgerRow__Output } from '@keeper/proto'
 import { groupBy } from '../base/lists.js'
@@ -15,7 +15,7 @@ export interface HeldBack {
   readonly live: number
   /** As `LedgerRow.standing`. */
   readonly standing: string
-  /** That of the first process. */
+  /** The reason of the first process. */
   readonly reason: string
 }
 

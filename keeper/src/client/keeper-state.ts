@@ -20,7 +20,7 @@ export interface ProblemReading {
 /** Only a keeper with a leader and without trouble knows the state of the cluster. */
 export const isSound = ({ leader, trouble }: StatusResponse__Output): boolean => leader !== '' && trouble === ''
 
-/** Asks the keepers in turn until one is sound. Otherwise it returns the status of the last. */
+/** Asks the keepers in turn until one has a leader and no trouble. If none has, it returns the last keeper's status. */
 export async function readStatus({ client, namespace }: Asking): Promise<StatusResponse__Output> {
   for (;;) {
     const status = await client.call('cluster', 'Status', { namespace })

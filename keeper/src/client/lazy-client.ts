@@ -21,13 +21,9 @@ export class LazyClient implements CommandClient {
 
   readonly stream: CommandClient['stream'] = async (...args) => (await this.#loaded()).stream(...args)
 
-  async passOver(): Promise<boolean> {
-    return (await this.#loaded()).passOver()
-  }
+  readonly passOver: CommandClient['passOver'] = async () => (await this.#loaded()).passOver()
 
-  async hasAnother(): Promise<boolean> {
-    return (await this.#loaded()).hasAnother()
-  }
+  readonly hasAnother: CommandClient['hasAnother'] = async () => (await this.#loaded()).hasAnother()
 
   async close(): Promise<void> {
     ;(await this.#client)?.close()

@@ -1,4 +1,3 @@
-import type { FilesRequest } from '@keeper/proto'
 import { withRetries } from './retry.js'
 import type { ClientContext } from './types.js'
 import { untilStopped } from './until-stopped.js'
@@ -17,21 +16,19 @@ export interface LiveText {
  * `source` limits the result to one source. Rejects with E_NOT_FOUND.
  */
 export function fetchFiles(context: ClientContext, names: readonly string[], source = ''): Promise<LiveText[]> {
-  return withRetries((reached) => fetchOnce(context, { names: [...names], source }, reached), context)
-}
-
-async function fetchOnce(context: ClientContext, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
-  const call = await client.watch('changes', 'Files', { namespace, ...wanted })
-  reached()
-  const stream = untilStopped(call, signal, 'stopped before all files had come')
-  const files: LiveText[] = []
-  let pieces: Buffer[] = []
-  for await (const { path, bytes, last, config, revision, format } of stream) {
-    pieces.push(bytes)
-    if (!last) continue
-    files.push({ path, bytes: Buffer.concat(pieces), format, config, revision })
-    pieces = []
-  }
-  return files
+  return withRetries(async (reached) => {
+    const call = await client.watch('changes', 'Files', { namespace, names: [...names], source })
+    reached()
+    const stream = untilStopped(call, signal, 'stopped before all files had come')
+    const files: LiveText[] = []
+    let pieces: Buffer[] = []
+    for await (const { path, bytes, last, config, revision, format } of stream) {
+      pieces.push(bytes)
+      if (!last) continue
+      files.push({ path, bytes: Buffer.concat(pieces), format, config, revision })
+      pieces = []
+    }
+    return files
+  }, context)
 }

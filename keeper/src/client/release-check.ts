@@ -4,7 +4,7 @@ import type { IdentifyResponse__Output, StatusResponse__Output } from '@keeper/p
 import { previousRelease } from '../base/cluster-versions.js'
 import { type ErrorCode, KeeperError } from '../base/errors.js'
 
-/** The releases before it, by the version in their status. Two of them report the number of the one before. */
+/** The releases before 0.14.0, by the version in their status. 0.2.0 and 0.13.0 report the number of their predecessor. */
 const olderReleases: readonly (readonly [reported: RegExp, release: string])[] = [
   [/^0\.12\.0\+/, '0.13.0'],
   [/^0\.12\.0$/, '0.12.0'],
@@ -19,7 +19,7 @@ export interface ReleaseQuestions {
   newMethod(): Promise<unknown>
 }
 
-/** The one refusal. `what` follows the keeper's address, as in `runs 0.13.0`. */
+/** The error for a keeper that is too old. `what` follows the keeper's address, as in `runs 0.13.0`. */
 export const oldKeeperError = (endpoint: string, what: string): KeeperError =>
   new KeeperError(
     'E_UNSUPPORTED',
@@ -40,7 +40,7 @@ export async function requireRelease(endpoint: string, ask: ReleaseQuestions): P
   if (identity?.release) return
   const status = await unless('E_PERMISSION', ask.status())
   if (!status) {
-    // Only a keeper that knows the method looks at the request.
+    // A keeper that knows the method refuses the invalid request. An older keeper answers E_UNSUPPORTED.
     const refused = unless('E_INVALID_ARGUMENT', ask.newMethod()).then(() => true)
     if (await unless('E_UNSUPPORTED', refused)) return
     throw oldKeeperError(endpoint, `runs ${identity ? '0.13.0' : '0.12.0 or older'}`)

@@ -16,13 +16,13 @@ export interface ClientContext {
 
 export type Notify = (event: ClientEvent) => void
 
-/** What happens on the way to a result. No event needs an answer. */
+/** A progress event. No event needs an answer. */
 export type ClientEvent = CallEvent | WaitEvent | GitEvent | SiteEvent
 
 type CallEvent =
-  /** A request goes to the next keeper, or a stream has been without one for a while. */
+  /** `retrying`: a request goes to the next keeper. `reconnecting`: a stream has had no keeper for a while. */
   | { readonly kind: 'retrying' | 'reconnecting'; readonly error: KeeperError }
-  /** A directory is on its way, until `ended` settles. */
+  /** A directory is being sent, until `ended` settles. */
   | { readonly kind: 'sending'; readonly files: number; readonly sent: () => number; readonly ended: Promise<unknown> }
   /** `name` is taken for the config of `source`, although other sources have one too. */
   | { readonly kind: 'other-sources'; readonly name: string; readonly source: string; readonly others: string[] }
@@ -64,5 +64,5 @@ type SiteEvent =
   | { readonly kind: 'compiled'; readonly dir: string; readonly diagnostics: readonly Diagnostic__Output[] }
   | { readonly kind: 'secret-behind'; readonly name: string }
 
-/** What a call needs. */
+/** The part of the context that a single call needs. */
 export type Asking = Pick<ClientContext, 'client' | 'namespace'>

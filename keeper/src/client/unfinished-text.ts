@@ -5,7 +5,7 @@ import { groupBy } from '../base/lists.js'
 import { oneLine } from '../base/one-line.js'
 import type { Unfinished } from './types.js'
 
-/** Names all that are left, by their state and reason. Those that are not up come first, as the others wait for them. */
+/** Names the unfinished processes by state and reason. Processes that are not up come first, because the others wait for them. */
 export function unfinishedText(left: readonly Unfinished[] | KeeperError): string {
   if (left instanceof KeeperError) return left.message
   const sorted = left.toSorted((a, b) => Number(a.up === true) - Number(b.up === true))

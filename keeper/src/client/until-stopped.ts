@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events'
 import { KeeperError } from '../base/errors.js'
 import type { ResponseStream } from './streams.js'
 
-/** The responses of a call, which ends when their reader does. A signal ends it at once, with E_INTERRUPTED and `message`. */
+/** Yields a call's responses, and cancels the call when the reader stops. If `signal` aborts, it throws E_INTERRUPTED with `message`. */
 export async function* untilStopped<Response>(
   call: ResponseStream<Response>,
   signal: AbortSignal,

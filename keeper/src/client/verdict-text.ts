@@ -1,4 +1,4 @@
-/** The words for a verdict. Every command and the console use them. */
+/** Formats verdicts for all commands and the console. */
 
 import type { ChangeVerdict__Output, PlannedWatch__Output } from '@keeper/proto'
 import { spokenDuration } from '../base/duration-text.js'

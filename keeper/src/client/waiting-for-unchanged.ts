@@ -10,8 +10,8 @@ import type { ClientContext } from './types.js'
 type Step<Failure> = (changed: Changed) => Promise<Failure | undefined>
 
 /**
- * Gives `check` all of the folder's roles and configs. Then `wait` gets its running rollouts, and at last its roles and
- * unapplied configs. Returns the first failure.
+ * Waits for a folder whose apply changed nothing. It calls `check` with all of the folder's roles and configs. It calls `wait` with
+ * each running rollout, and then with the roles and the unapplied configs. Returns the first failure.
  */
 export async function awaitUnchanged<Failure>(
   context: ClientContext,
@@ -56,25 +56,25 @@ function configsOf(files: SourceTree['files']): Set<string> {
   )
 }
 
-/** For a client that may read nothing. */
-function nothingSeen(thrown: unknown): undefined {
+/** Ignores E_PERMISSION, because a publisher may lack the permission `read`. */
+function ignoreDenied(thrown: unknown): undefined {
   if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
 }
 
 export async function hasHolds({ client, namespace }: ClientContext): Promise<boolean> {
-  const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
+  const listed = await client.call('configs', 'List', { namespace }).catch(ignoreDenied)
   return listed?.configs.some(({ held }) => held) ?? false
 }
 
 async function unreadableConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
-  const listed = await client.call('configs', 'List', { namespace }).catch(nothingSeen)
+  const listed = await client.call('configs', 'List', { namespace }).catch(ignoreDenied)
   const readable = new Set(listed?.configs.map(({ name }) => name))
   return [...own].filter((name) => isOrdinary(name) && !readable.has(name))
 }
 
 /** The rollouts of these configs that have not ended. They may still go back. */
 async function runningRollouts({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<Changed[]> {
-  const listed = await client.call('rollouts', 'List', { namespace }).catch(nothingSeen)
+  const listed = await client.call('rollouts', 'List', { namespace }).catch(ignoreDenied)
   const running = listed?.rollouts.filter((one) => isInProgress(one) && one.names.some((name) => own.has(name)))
   // A rollout is listed once for each of its roles.
   return [...new Map(running?.map((one) => [one.revision, one])).values()]
@@ -82,7 +82,7 @@ async function runningRollouts({ client, namespace }: ClientContext, own: Readon
 
 /** The readable configs among these that some process may not have applied. */
 async function unappliedConfigs({ client, namespace }: ClientContext, own: ReadonlySet<string>): Promise<string[]> {
-  const ledger = await client.call('configs', 'Ledger', { namespace, withLost: true }).catch(nothingSeen)
+  const ledger = await client.call('configs', 'Ledger', { namespace, withLost: true }).catch(ignoreDenied)
   if (!ledger) return []
   const { rows, joining, unbridged, lostWith } = ledger
   // `standing` is the process's status for this config in the ledger.

@@ -1,7 +1,7 @@
 import type { EventsRequest, EventView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
-import { listProcesses } from '../../client/processes.js'
+import { listProcesses } from '../../client/fleet.js'
 import { followStream } from '../../client/repeating.js'
 import { pathOf } from '../../model/process.js'
 import { principalOf } from '../../model/records/access.js'

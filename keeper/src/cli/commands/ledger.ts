@@ -2,7 +2,7 @@ import type { KeyList__Output, KeyReport__Output, LedgerRow__Output, LedgerView_
 import { Command } from 'commander'
 import { briefList } from '../../base/brief-list.js'
 import { oneLine } from '../../base/one-line.js'
-import { listProcesses } from '../../client/processes.js'
+import { listProcesses } from '../../client/fleet.js'
 import { followStream } from '../../client/repeating.js'
 import { storedName } from '../../client/stored-name.js'
 import { pathOf } from '../../model/process.js'

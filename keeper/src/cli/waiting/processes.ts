@@ -4,7 +4,7 @@ import type { SetStoppedResponse__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { ExitCode } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
-import { untilEnded } from '../../client/stopping.js'
+import { untilEnded } from '../../client/actions.js'
 import type { Context } from '../types.js'
 
 export function interrupted({ output }: Context): number {

@@ -63,9 +63,9 @@ export class WaveReport {
     } else if (event.kind === 'passed') {
       const { site } = event
       const { watchMs } = this.#plan
-      const isWatched = typeof site.said === 'object' && site.said.verdict.cause !== 'untried'
+      const isWatched = typeof site.answer === 'object' && site.answer.verdict.cause !== 'untried'
       const goodFor = site.isResumed ? 'since an earlier run' : watchMs > 0 && `for ${spokenDuration(watchMs)}`
-      const [result = 'no config uses it', ...details] = this.#saidAt(site)
+      const [result = 'no config uses it', ...details] = this.#answerLines(site)
       const time = isWatched && goodFor ? ` · good ${goodFor}` : ''
       this.#lines.row(site, 'good', site.standing.set ? `${result}${time}` : this.#lines.idleText, details)
     } else this.#stopped(event.kind, event.stop)
@@ -145,26 +145,26 @@ export class WaveReport {
         `parked: ${guards} · keeper approve ${site.id} --site ${all} · keeper reject ${site.id}${output.siteOption}`,
       )
     } else if (event.kind === 'stragglers') {
-      const said = event.view ? [summary(event.view), ...lackLines(output, event.view)] : []
-      output.error(['it is undone, but not every process is well with the values from before', ...said])
+      const details = event.view ? [summary(event.view), ...lackLines(output, event.view)] : []
+      output.error(['it is undone, but not every process is well with the values from before', ...details])
     } else if (event.kind === 'end-unrecorded')
       output.error(`has not recorded that the change is done: ${event.error.message} · the same command does that`)
     // The steps of the change's own rollout show beside JSON too.
     else eventPrinter({ ...output, json: output.json && this.#isStopped })(event)
   }
 
-  /** What a site has said last: the result, and then the details. */
-  #saidAt(site: WaveSite): string[] {
-    const { said } = site
-    if (typeof said !== 'object') return said ? ['has it already'] : []
+  /** A site's last answer: the result, and then the details. */
+  #answerLines(site: WaveSite): string[] {
+    const { answer } = site
+    if (typeof answer !== 'object') return answer ? ['has it already'] : []
     const output = this.#lines.outputOf(site)
     return [
-      resultOf(said),
-      ...(said.isEarly ? [`  ${rolloutGoesOn(output)}`] : []),
-      ...evidenceLines(said.view.verdict),
-      ...resultLines(said.view).slice(1),
-      ...lackLines(output, said.view),
-      ...asideLines(said.view),
+      resultOf(answer),
+      ...(answer.isEarly ? [`  ${rolloutGoesOn(output)}`] : []),
+      ...evidenceLines(answer.view.verdict),
+      ...resultLines(answer.view).slice(1),
+      ...lackLines(output, answer.view),
+      ...asideLines(answer.view),
     ]
   }
 
@@ -175,7 +175,7 @@ export class WaveReport {
       this.#lines.row(site, 'stopped', `its take-back has not ended: ${stopText(stop)}`)
     else {
       this.#isStopped = true
-      const details = this.#saidAt(site).map((line) => `  ${line.trimStart()}`)
+      const details = this.#answerLines(site).map((line) => `  ${line.trimStart()}`)
       this.#lines.row(site, stop.kind === 'failure' ? 'failed' : 'stopped', stopText(stop), details, stop.isVerdict)
       if (why instanceof KeeperError) this.#several.output.error(remediesOf([why]))
     }

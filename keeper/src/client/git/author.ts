@@ -14,6 +14,6 @@ export async function authorOf(dir = '.'): Promise<string> {
   return name && email ? `${name} <${email}>` : name || email || author()
 }
 
-/** The author of files that are those of a commit: KEEPER_AUTHOR, else the commit's. */
+/** The author for a directory without uncommitted edits: KEEPER_AUTHOR, else the commit's author. */
 export const commitAuthor = (ofCommit: string): string =>
   process.env.KEEPER_AUTHOR || cutReason(oneLine(ofCommit), limits.commitAuthorBytesMax)

@@ -14,7 +14,7 @@ import { git } from './run.js'
 import { seenOf } from './seen.js'
 import { lackingIn } from './working-tree.js'
 
-/** The fields of a header that say where the files come from. It has an author if the files are those of a commit. */
+/** The header fields that say where the files come from. `author` is set only if the directory has no uncommitted edits. */
 export type FilesOrigin = Pick<ApplyHeader, 'gitCommit' | 'checkout' | 'place' | 'author'>
 
 export async function originOf(dir: string, notify: Notify): Promise<FilesOrigin> {
@@ -25,7 +25,7 @@ export async function originOf(dir: string, notify: Notify): Promise<FilesOrigin
   const [id] = judge.ancestors
   if (judge.gitError) notify({ kind: 'without-git', gitError: judge.gitError })
   if (id === undefined) {
-    // A repository with reftables has no readable HEAD. Any other without one has no commit yet.
+    // Without git, the HEAD of a repository with reftables cannot be read. Any other repository without a HEAD has no commit yet.
     const hasHistory = judge.gitError && (judge.head || existsSync(join(judge.commonDir, 'reftable')))
     const checkout = { commits: judge.head ? [commitIdOf(judge.head)] : [], isUnpushed: true }
     return { place, gitCommit: judge.head && commitText(judge.head, true), ...(hasHistory && { checkout }) }
@@ -51,7 +51,7 @@ export async function originOf(dir: string, notify: Notify): Promise<FilesOrigin
   return { place, gitCommit: commitText(id, hasEdits), checkout, ...(!hasEdits && { author: commitAuthor(author) }) }
 }
 
-/** A header that the keeper decides on without a question. */
+/** Adds the answer `seen` to a header, so that the keeper does not ask about the git history. */
 export const answered = <Header extends ApplyHeader>(header: Header, seen: readonly string[] = []): Header =>
   header.checkout && !header.checkout.isAnswered
     ? { ...header, checkout: { ...header.checkout, seen: [...seen], isAnswered: true } }

@@ -23,8 +23,8 @@ export async function repositoryOf(dir: string): Promise<Repository | undefined>
 }
 
 /**
- * The repositories around `dir`. `outermost` has the others as submodules. The history of `judge` says what the files
- * have seen: that is a superproject as long as it records the commit that its submodule is at.
+ * The repositories that contain `dir`. `outermost` has the others as submodules. Earlier publishes are searched in the history of
+ * `judge`. That is a superproject if it records its submodule's current commit, and otherwise the submodule.
  */
 export async function nestingOf(
   dir: string,
@@ -49,7 +49,7 @@ const withGit = (tree: WorkTree, ancestors: readonly string[]): Repository => ({
     return commitsOf(tree, '--ignore-missing', '--full-history', ...bounds, ...range)
   },
   commit: async (id) => parseCommit(id, await git(tree, 'cat-file', 'commit', id)),
-  // With filters, a file of Git LFS is as it was published.
+  // `--filters` resolves a pointer of Git LFS to the content that was published.
   fileAt: async (commit, path) =>
     (await idAt(tree, commit, path)) ? requireGit(tree, 'cat-file', '--filters', `${commit}:${path}`) : undefined,
   idAt: (commit, path) => idAt(tree, commit, path),
@@ -102,8 +102,8 @@ export const isAncestor = async (repository: Repository, commit: string): Promis
   (await gitBytes(repository, 'merge-base', '--is-ancestor', commit, 'HEAD')) !== undefined
 
 /**
- * True if HEAD has a commit that the remote's default branch lacks; without such a branch, that all remote ones lack. A
- * detached HEAD is a pipeline's, and came from a remote.
+ * True if HEAD has a commit that the remote's default branch lacks. Without a default branch, all remote branches count. A detached
+ * HEAD is never ahead, because it is usually a pipeline's checkout of a remote commit.
  */
 export async function isAheadOfRemotes(repository: Repository): Promise<boolean> {
   if (repository.branch === '') return false

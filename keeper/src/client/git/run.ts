@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import type { WorkTree } from '../../compiler/source/git.js'
-import { UnreadableHistory } from './unreadable.js'
 
 /** Git runs no hook and no file monitor, takes no lock to read, and takes no file name for a pattern. */
 const QUIET = [
@@ -14,7 +14,7 @@ const QUIET = [
   '--literal-pathspecs',
 ]
 
-/** Git sets these for a hook or an alias. They are true only of that repository, and only from its folder. */
+/** Git sets these variables for a hook or an alias. They are valid only for that repository and working directory. */
 const OF_HOOKS = /^GIT_(?:DIR|COMMON_DIR|WORK_TREE|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|QUARANTINE_PATH)$/
 
 /** Git finds a work tree by itself unless the user has named it, because `GIT_DIR` turns `safe.directory` off. */
@@ -37,7 +37,7 @@ export function runGit({ root, variables }: Place, ...args: readonly string[]): 
 export const gitBytes = (place: Place, ...args: readonly string[]): Promise<Buffer | undefined> =>
   runGit(place, ...args).then((result) => (result instanceof Error ? undefined : result))
 
-/** As `runGit`, for a question whose failure must not pass for an empty answer. Rejects with E_HISTORY_UNKNOWN. */
+/** As `runGit`, for a command whose failure must not look like empty output. Rejects with E_HISTORY_UNKNOWN. */
 export async function requireGit(place: Place, ...args: readonly string[]): Promise<Buffer> {
   const result = await runGit(place, ...args)
   if (result instanceof Error) throw new UnreadableHistory(`git ${args[0]} fails (${oneLine(result.message)})`)
@@ -54,4 +54,18 @@ export async function gitLines(place: Place, ...args: readonly string[]): Promis
     .toString()
     .split(args.includes('-z') ? '\0' : '\n')
     .filter(Boolean)
+}
+
+/** A part of the history that is needed cannot be read. It must never count as a missing file. */
+export class UnreadableHistory extends KeeperError {
+  /** `gitError` is set if git itself does not answer. */
+  constructor(what: string, gitError?: string) {
+    const remedy = gitError
+      ? `run it where git works (${gitError}). Without git, Keeper reads only a full clone with SHA-1, and without --reference`
+      : 'let git fetch from its remote, or clone with full history and without --filter'
+    super(
+      'E_HISTORY_UNKNOWN',
+      `Keeper cannot tell whether this checkout has seen what it would change, because ${what}: ${remedy}`,
+    )
+  }
 }

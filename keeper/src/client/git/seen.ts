@@ -10,9 +10,8 @@ import { commitIdOf, isCommitId } from '../../model/commits.js'
 import { type Fate, fateOf, piecesOf } from '../../model/file-edits.js'
 import type { Notify } from '../types.js'
 import { holderOf, isAncestor, nestingOf, pathFrom, repositoryOf } from './repository.js'
-import { git, gitLines, runGit } from './run.js'
+import { git, gitLines, runGit, UnreadableHistory } from './run.js'
 import type { Commit, Repository } from './types.js'
-import { UnreadableHistory } from './unreadable.js'
 
 type Publish = UnseenPublish__Output
 
@@ -65,7 +64,10 @@ async function hasSeen(repository: Repository, publish: Publish, isSamePlace: bo
   return true
 }
 
-/** True after an amend or a reset of a commit that others never had. An old branch, or a rerun of an old job, has discarded nothing. */
+/**
+ * True if this clone has amended or reset the published commit, and never pushed it. Checking out an old branch, or rerunning an old
+ * job, discards nothing.
+ */
 async function hasDiscarded(repository: Repository, { gitCommit, isUnpushed }: Publish): Promise<boolean> {
   const commit = commitIdOf(gitCommit)
   if (!isCommitId(commit) || !(await git(repository, 'rev-list', '--walk-reflogs', 'HEAD', '--')).includes(commit))
@@ -94,8 +96,8 @@ async function hasSeenEdit(
   if (hasCommit && (await isSameUser(repository, publish)) && (await repository.isUncommitted(path)))
     return edit.fate === OVERWRITTEN || later.length > 0 || (await isMadeInSubmodule(repository, publish, edit))
   if (edit.fate !== OVERWRITTEN) return false
-  // The author changed the lines again before the squash. The repository has the last word then.
-  // A rebase gives its commits one time. Without a shared commit, those of that second may be older than the publish.
+  // The author may have changed the lines again before a squash. The version in the repository then wins.
+  // A rebase gives all its commits the same time. Without a shared commit, the commits of that second may predate the publish.
   const isLater = ({ committedMs }: Commit): boolean => Boolean(shared) || committedMs > Number(publish.committedMs)
   const own = later.filter(isLater).find(({ email }) => publish.emails.includes(email))
   if (isOwn || own === undefined) return isOwn
@@ -107,7 +109,7 @@ async function hasSeenEdit(
 const isSameUser = async (repository: Repository, { emails: [email = ''] }: Publish): Promise<boolean> =>
   (await git(repository, 'config', 'user.email')) === email
 
-/** The commits of the publisher that the keeper knows. */
+/** The commit ids that the keeper has stored with the publish. */
 const commitsOf = ({ gitCommit, commits }: Publish): string[] => [commitIdOf(gitCommit), ...commits].filter(isCommitId)
 
 /** The newest commit that HEAD shares with the publisher, if the checkout has one of the publisher's newest. */
@@ -144,7 +146,10 @@ async function isMadeInSubmodule(outer: Repository, publish: Publish, edit: Lost
   return inner !== undefined && hasSeenEdit(inner.repository, publish, inner.edit, { hasCommit: false, isOwn: false })
 }
 
-/** True for a rebased or squashed copy of the edit. A commit on an old branch may have the lines of a revert without it. */
+/**
+ * True if this commit introduces the edit, as a rebased or squashed copy does. Having the edit's lines is not enough, because a commit
+ * on an old branch has the lines of a revert without reverting anything.
+ */
 async function makes(repository: Repository, { id, parents }: Commit, edit: LostEdit__Output): Promise<boolean> {
   if (!(await keeps(repository, id, edit))) return false
   for (const parent of parents) if (await keeps(repository, parent, edit)) return false

@@ -2,7 +2,7 @@ import type { WorkTree } from '../../compiler/source/git.js'
 
 export interface Commit {
   readonly id: string
-  /** Also those that a shallow clone lacks. */
+  /** Includes the parents that a shallow clone lacks. */
   readonly parents: readonly string[]
   readonly committedMs: number
   /** `Name <email>` */
@@ -21,7 +21,7 @@ export interface Tracked {
 
 /** What Keeper asks of a repository. Paths start at `root`. A question rejects with E_HISTORY_UNKNOWN if an object cannot be read. */
 export interface Repository extends WorkTree {
-  /** Why git itself does not answer. */
+  /** The error of the git command, if the repository is read without it. */
   readonly gitError?: string
   /** HEAD and its newest ancestors, as far as the clone has them. */
   readonly ancestors: readonly string[]

@@ -14,8 +14,8 @@ import { commitIdOf } from '../../model/commits.js'
 import { parseCommit } from './commit.js'
 import { lfsFileOf, lfsPointerOf } from './lfs.js'
 import { withoutCrlf } from './line-ends.js'
+import { UnreadableHistory } from './run.js'
 import type { Commit, Repository, Tracked } from './types.js'
-import { UnreadableHistory } from './unreadable.js'
 
 type Entry = Pick<TreeEntry, 'type' | 'oid'>
 

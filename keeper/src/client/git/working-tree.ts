@@ -1,4 +1,4 @@
-/** Finds where the files on the disk are not those of the commit, although nobody has edited them. */
+/** Finds the differences between a commit and its working tree that git itself has caused. */
 
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -32,7 +32,10 @@ export async function lackingIn(repository: Repository, dir: string): Promise<st
   return [...found]
 }
 
-/** A submodule may be ahead of its recorded commit, as an edit. But not at a commit whose bump was reverted. */
+/**
+ * A submodule that is ahead of its recorded commit counts as edited. It is outdated if the superproject has reverted a bump to that
+ * commit.
+ */
 async function isOutdated(outer: Repository, { path, id }: Tracked, inner: Repository): Promise<boolean> {
   const [head = id] = inner.ancestors
   if (head === id) return false
@@ -40,7 +43,7 @@ async function isOutdated(outer: Repository, { path, id }: Tracked, inner: Repos
   return !(await isAncestor(inner, id))
 }
 
-/** Takes back what `core.autocrlf` did to the files, so that every machine reads the same bytes from a commit. */
+/** Reverses the conversion by `core.autocrlf`, so that every machine reads the same bytes from a commit. */
 export async function withCommittedLineEnds(dir: string, tree: SourceTree): Promise<SourceTree> {
   const withCrlf = tree.files.filter(({ bytes }) => withoutCrlf(bytes).length < bytes.length)
   const placed = withCrlf.map(async (file) => {

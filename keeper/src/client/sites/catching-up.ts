@@ -41,7 +41,7 @@ export interface Lack {
 
 const setsOf = ({ history }: SiteReading): readonly ChangeSet[] => history?.sets ?? []
 
-/** In the order in which to catch up. `all` are the sites that have a quorum. */
+/** What the sites lack, in the order in which to fix it. `all` are the sites that have a quorum. */
 export function lacksOf(file: SitesFile, overview: SitesOverview, all: readonly FullReading[]): Lack[] {
   const found = all.map((own) => ({ site: own.site, ...namesLacked(file, overview, own, all) }))
   return (['secret', 'undo', 'source', 'token'] as const).flatMap((kind) => {
@@ -56,7 +56,7 @@ export function lacksOf(file: SitesFile, overview: SitesOverview, all: readonly 
   })
 }
 
-/** A change that is still undecided is left to its waves. */
+/** Ignores the changes whose waves are still running. */
 function namesLacked(
   file: SitesFile,
   { sites, changes }: SitesOverview,
@@ -89,8 +89,8 @@ function missingSecrets(own: FullReading, all: readonly FullReading[], sources: 
 }
 
 /**
- * The site's live changes that another site has taken back. They need an undo, newest first, while that site differs
- * from its files. Otherwise the files are reverted, and a publish of the subject is enough.
+ * Finds the site's live changes that another site has undone. While the other site differs from its files, these changes need an undo,
+ * newest first. Otherwise the files have been reverted, and a publish of the source is enough.
  */
 function takenBackElsewhere(
   own: SiteReading,

@@ -18,7 +18,7 @@ export interface SiteChoice {
   readonly leftOut: readonly Site[]
   /** Set if one site is named. `all` counts as several, so that a second site does not change the output's form. */
   readonly only: Site | undefined
-  /** Has the tokens. */
+  /** The variables that `tokenEnv` refers to. */
   readonly env: NodeJS.ProcessEnv
   readonly memory: TokenMemory
 }

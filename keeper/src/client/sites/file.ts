@@ -16,7 +16,7 @@ import { ALL_SITES } from './overview-types.js'
 /** One keeper cluster, under the name that operators give it. */
 export interface Site {
   readonly name: string
-  /** Has every key, so that it replaces all global options. */
+  /** Has every key, even if undefined, so that it overrides all global options. */
   readonly options: ConnectionOptions
   readonly tokenEnv: string | undefined
   readonly clusterId: string | undefined
@@ -29,7 +29,7 @@ export interface Site {
 export interface SitesFile {
   readonly path: string
   readonly sites: readonly Site[]
-  /** Every site is in exactly one. */
+  /** Every site is in exactly one wave. */
   readonly waves: readonly (readonly string[])[]
   readonly watchMs: number
   /** The source's name, and the absolute path of the only directory that gets it without `--source`. */

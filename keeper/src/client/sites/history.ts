@@ -1,4 +1,4 @@
-/** What a site's own history says of a change. All state of a change in waves lies there. */
+/** Reads the state of a change from a site's history. Waves store no other state. */
 
 import type { ChangeSetView__Output, PendingSet__Output, RolloutView__Output } from '@keeper/proto'
 import { hasUncommittedEdits } from '../../model/commits.js'
@@ -28,7 +28,7 @@ export async function readHistory({ client, namespace }: Asking, limit: number):
   return { sets, parked, rollouts }
 }
 
-/** What a publish is of. */
+/** The subject of a publish is the source or the secret that it changes. */
 export const sourceSubject = (name: string): string => `source ${name}`
 export const secretSubject = (name: string): string => `secret ${name}`
 

@@ -19,9 +19,9 @@ import { within } from './link.js'
 import { UnconfirmedChange } from './token-guard.js'
 
 export interface Joining {
-  /** It keeps the command's other state for a start without keepers. */
+  /** The folder that holds the command's state for a start without keepers. */
   readonly folder: string
-  /** Its mode, if it does not exist yet. */
+  /** The mode with which the folder is created. */
   readonly mode: number
   /** How long to wait for the first answer of a site that has never answered. */
   readonly waitMs: number
@@ -38,33 +38,34 @@ export async function checkedEndpoints(
   const { notify, signal, waitMs } = around
   const deadline = performance.now() + waitMs
   for (let isFirst = true; ; isFirst = false) {
-    const doubts = await doubtsOf(site, connection, around)
-    const errors = [...doubts.values()]
+    const unverified = await unverifiedOf(site, connection, around)
+    const errors = [...unverified.values()]
     const foreign = errors.find((error) => error.code === 'E_WRONG_SITE' && !(error instanceof UnconfirmedChange))
     if (foreign) throw foreign
-    const checked = connection.endpoints.filter((endpoint) => !doubts.has(endpoint))
+    const checked = connection.endpoints.filter((endpoint) => !unverified.has(endpoint))
     if (checked.length > 0) {
-      for (const [endpoint, error] of doubts) notify({ kind: 'endpoint-left-out', site: site.name, endpoint, error })
+      for (const [endpoint, error] of unverified)
+        notify({ kind: 'endpoint-left-out', site: site.name, endpoint, error })
       return checked
     }
     const [{ code, message, details }] = errors as [KeeperError]
     const error = new KeeperError(code, `no endpoint has ever answered as ${site.name}: ${message}`, details)
-    if (!errors.some(mayPass) || signal.aborted || performance.now() > deadline) throw error
+    if (!errors.some(isTemporary) || signal.aborted || performance.now() > deadline) throw error
     if (isFirst) notify({ kind: 'awaiting-site', error })
     await sleep(limits.siteRetryMs)
   }
 }
 
-const mayPass = (error: KeeperError): boolean => isKeeperFailure(error) || error.code === 'E_TOO_MANY'
+const isTemporary = (error: KeeperError): boolean => isKeeperFailure(error) || error.code === 'E_TOO_MANY'
 
 /** Asks all endpoints once. Returns the error of each that is not known as the site's. */
-async function doubtsOf(
+async function unverifiedOf(
   site: Site,
   connection: ConnectionSettings,
   around: JoinContext,
 ): Promise<Map<string, KeeperError>> {
   using client = new KeeperClient(connection.endpoints, connection)
-  const doubts = new Map<string, KeeperError>()
+  const unverified = new Map<string, KeeperError>()
   const check = async (endpoint: string): Promise<void> => {
     const error = await within(limits.siteAnswerMs, client.identify(endpoint)).then(() => undefined, asKeeperError)
     const pair = `${site.name} ${endpoint}\n`
@@ -77,10 +78,10 @@ async function doubtsOf(
         .then(() => writeFile(mark, pair, { flush: true }))
         .catch(warn)
     } else if (error.code === 'E_WRONG_SITE') {
-      doubts.set(endpoint, error)
+      unverified.set(endpoint, error)
       await rm(mark, { force: true }).catch(warn)
-    } else if (!existsSync(mark) || connection.refusalOf?.(endpoint)) doubts.set(endpoint, error)
+    } else if (!existsSync(mark) || connection.refusalOf?.(endpoint)) unverified.set(endpoint, error)
   }
   await Promise.all(connection.endpoints.map(check))
-  return doubts
+  return unverified
 }

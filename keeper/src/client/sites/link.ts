@@ -82,7 +82,7 @@ export function within<Result>(ms: number, work: Promise<Result>): Promise<Resul
 export async function reach(client: KeeperClient, { endpoints }: ConnectionSettings): Promise<void> {
   const answers = endpoints.map((endpoint) => client.identify(endpoint).then(() => endpoint))
   const first = new Promise<string>((resolve, reject) => {
-    // A wrong cluster or certificate is an answer, but a keeper that is down leaves the word to the others.
+    // A wrong cluster or certificate rejects at once. If a keeper is down, the other keepers' answers decide.
     const refusals = answers.map((answer) => answer.then(resolve, (error) => isKeeperFailure(error) || reject(error)))
     void Promise.all(refusals).then(() => answers[0]?.catch(reject))
   })

@@ -21,7 +21,7 @@ const valuesOf = (sets: Sets): ReadonlyMap<string, Sets> =>
 
 const isLater = (a: ChangeSet, b: ChangeSet | undefined): boolean => Number(a.wallMs) > Number(b?.wallMs ?? 0)
 
-/** The secrets whose value at another site is a rotation in waves that came after this site's value. */
+/** The secrets that waves have rotated at another site after this site got its value. */
 export function oldSecrets(own: Sets, all: readonly Sets[]): string[] {
   const ownValues = valuesOf(own)
   const missed = all.flatMap((sets) =>
@@ -30,7 +30,7 @@ export function oldSecrets(own: Sets, all: readonly Sets[]): string[] {
       const [last, before] = ownValues.get(name) ?? []
       if (!theirs || !isWaveId(theirs.id) || theirs.secret?.version === '1') return false
       if (own.some(({ id }) => id === theirs.id) || last?.secret?.version === '0') return false
-      // A full history may have lost the site's value, which is then older than all that is left.
+      // A history at its size limit may have dropped the site's last change of the secret. That change is then older than all others.
       if (!last) return own.length >= limits.undoChangeSetsMax && isLater(theirs, own.at(-1))
       const isByHand = before !== undefined && !isWaveId(before.id) && !isWaveId(last.id)
       const isOnPurpose = isByHand && values.some((one) => isWaveId(one.id) && isLater(last, one))
@@ -46,7 +46,7 @@ const undoneSecrets = (own: Sets, all: readonly Sets[]): string[] =>
     all.some((sets) => sets.some(({ id, undone }) => undone && id === live?.id)) ? name : [],
   )
 
-/** For `keeper plan --check`. A client that may read no history learns of no secret. */
+/** Finds each site's old secrets, for `keeper plan --check`. The list is empty if the client may not read the history. */
 export async function readOldSecrets(sites: Sites): Promise<Map<Site, string[] | KeeperError>> {
   const answers = await sites.askEach(({ client, namespace }) =>
     client.call('control', 'ChangeSets', { namespace, limit: limits.undoChangeSetsMax }),

@@ -4,9 +4,9 @@ import type { Problem } from '../../model/records/problem.js'
 
 /** `keeper console` serves the page of each site below this path. */
 export const SITE_PATH = '/_site/'
-/** In `--site`, and in that path for the first view. */
+/** The name for all sites: in `--site`, and below `SITE_PATH` for the console's overview. */
 export const ALL_SITES = 'all'
-/** In that path, the keepers of `--endpoints`. No site can have this name. */
+/** The name below `SITE_PATH` for the keepers of `--endpoints`. No site can have this name. */
 export const UNNAMED_SITE = '-'
 
 /** Where a change stands at one site. `replaced`: a later publish of its source or secret has followed. */
@@ -21,9 +21,9 @@ export interface SourceState {
   readonly wallMs: number
   /** `held`: a hold keeps live configs apart from its files. */
   readonly state: 'live' | 'rolling-out' | 'parked' | 'held' | 'none'
-  /** The later changes of the source that another site has, and that this one never had. */
+  /** The number of later changes of the source that another site has, and this site never had. */
   readonly behind: number
-  /** Those that this site has undone, and another one has not. */
+  /** The number of changes that this site has undone, and another site has not. */
   readonly undone: number
   /** Other sites have the same last publish, and other files: waves have left a halted change out. */
   readonly hasOwnFiles?: true
@@ -35,10 +35,10 @@ export interface AnsweredSite {
   readonly keepers: { readonly answering: number; readonly members: number }
   readonly processes: number
   readonly problems: number
-  /** The worst few of them. */
+  /** The worst few problems. */
   readonly worst: readonly (Problem & { readonly title: string })[]
   readonly sources: readonly SourceState[]
-  /** Of its keepers. */
+  /** The versions of its keepers. */
   readonly versions: readonly string[]
 }
 
@@ -72,7 +72,7 @@ export interface SiteStage {
   /** The id and the revision at this site; empty and 0 if it has none. */
   readonly changeSet: string
   readonly revision: number
-  /** An undo or a rejection would change something. */
+  /** True if the change can still be undone or rejected at this site. */
   readonly canGoBack: boolean
 }
 

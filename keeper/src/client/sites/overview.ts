@@ -136,7 +136,7 @@ function isNeedlessRevert({ history }: SiteReading, other: SiteReading, set: Cha
   return reverted !== undefined && !history?.sets.some((own) => !own.undone && isSameChange(own, reverted))
 }
 
-/** A further attempt with the same commit is another change in waves, so there only the id counts. */
+/** A change in waves is compared only by id, because a second attempt with the same commit is another change. */
 const hasUndone = ({ history }: SiteReading, change: ChangeSet): boolean =>
   history?.sets.some((own) => own.undone && (isWaveId(change.id) ? own.id === change.id : isSameChange(own, change))) ??
   false
@@ -164,7 +164,7 @@ function laterPublishes(
   const last = record && { id: record.changeSet, source: `${source} @ ${record.gitCommit}` }
   const marks = last && !own.history?.sets.some((set) => isSameChange(set, last)) ? [last, ...had] : had
   const theirs = publishesOf(source, other)
-  // Waves with the files that a site has already leave no trace there.
+  // Waves create no change set at a site that already has their files.
   const hasSameFiles = ({ id }: ChangeSet): boolean => attemptOf(id.slice(0, WAVE_KEY_CHARS), marks[0]?.id ?? '') > 0
   const common = theirs.findIndex((set) => hasSameFiles(set) || marks.some((mark) => isSameChange(set, mark)))
   // The last publish may be older than the change sets that were read.
@@ -183,7 +183,7 @@ function laterPublishes(
 type Described = Pick<ChangeSet, 'id' | 'action' | 'source' | 'author' | 'reason' | 'wallMs'> &
   Partial<Pick<ChangeSet, 'secret'>>
 
-/** For each source and secret, the newest change in waves that some site still has, unless that is over. */
+/** For each source and secret, the newest change in waves, if it is still running or has reached only some sites. */
 function changesOnTheirWay(
   choice: Chosen,
   readings: ReadingsBySite,
@@ -212,7 +212,7 @@ function changesOnTheirWay(
     const isUndecided = !histories.some((history) => standingOf(history, newest.id).set?.waveEnded)
     if (stages.has('parked') || stages.has('rolling-out') || isWatched(newest.id)) return { ...spread, isUndecided }
     const isUneven = stages.has('live') && (stages.has('absent') || stages.has('undone') || stages.has('rejected'))
-    // The row of a site says that it lacks an older change of a source. No row has secrets.
+    // A site's row already shows that it lacks an older change of a source. Rows show no secrets.
     const isShown = newest.secret
       ? stages.has('undone') || lacksSecret(newest.secret.name, histories)
       : lagging.some(({ source }) => sourceSubject(source) === spread.subject) &&

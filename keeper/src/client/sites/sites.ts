@@ -22,7 +22,7 @@ export class Sites {
   readonly #claims: Claims
   readonly #clients: Set<KeeperClient>
 
-  /** Its connections close with those of `whole`. */
+  /** With `whole`, closing `whole` also closes the connections of this object. */
   constructor(choice: SiteChoice, { namespace, signal, notify }: Omit<ClientContext, 'client'>, whole?: Sites) {
     this.#claims = whole ? whole.#claims : new Map()
     this.#clients = whole ? whole.#clients : new Set()
@@ -30,7 +30,7 @@ export class Sites {
     this.namespace = namespace
     this.signal = signal
     this.notify = notify
-    // Each site has streams of its own that listen.
+    // The streams of all sites listen to this signal.
     setMaxListeners(0, signal)
   }
 

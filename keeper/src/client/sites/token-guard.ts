@@ -33,7 +33,7 @@ function proofsOf(tls: TlsFiles | undefined): string[] {
   return blocks.map((block) => `CA ${createHash('sha256').update(keyOf(block)).digest('hex')}${name}`)
 }
 
-/** A class of its own, because a server can send any code and details. */
+/** Callers test for this class, because a server could forge any error code and details. */
 export class UnconfirmedChange extends KeeperError {
   readonly change: string
 
@@ -75,7 +75,7 @@ export class TokenGuard {
     return known && !this.#allowed(known).includes(address) ? this.#refusal(known, known.clusterId) : undefined
   }
 
-  /** Whether the token was accepted at this endpoint, by this cluster. A keeper that it knows may vouch for a new one. */
+  /** True if this cluster has accepted the token at this endpoint. A keeper at a known address may vouch for a new address. */
   async recognizes(endpoint: string, clusterId: string, ask: EndpointQuestions): Promise<boolean> {
     const known = this.#memory.read(this.#token)
     if (!known) return false
@@ -108,7 +108,7 @@ export class TokenGuard {
     return lists.reduce((all, list) => all.filter((address) => list.includes(address)))
   }
 
-  /** Another cluster replaces the addresses of the one before. */
+  /** If the cluster id has changed, the addresses of the previous cluster are dropped. */
   #remember(clusterId: string | undefined, added: readonly string[]): void {
     const known = this.#memory.read(this.#token)
     const addresses = { ...(known?.clusterId === clusterId && known?.addresses) }
@@ -116,7 +116,7 @@ export class TokenGuard {
     this.#memory.write(this.#token, { clusterId, addresses })
   }
 
-  /** Names all that a confirmation would allow. Empty if nothing is new. */
+  /** Describes everything that a confirmation would allow. Empty if nothing is new. */
   #changeOf(known: Acceptance, clusterId: string | undefined): string {
     if (known.clusterId === undefined) return `${this.#listed.join(', ')} (this machine’s record of it is damaged)`
     const added = this.#listed.filter((address) => !this.#allowed(known).includes(address))

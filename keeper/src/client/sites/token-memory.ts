@@ -9,14 +9,14 @@ import type { Notify } from '../types.js'
 export interface Acceptance {
   /** Absent if the file is damaged. The token then goes nowhere without a confirmation. */
   readonly clusterId?: string | undefined
-  /** By a way to authenticate keepers: the addresses that may get the token in that way. */
+  /** For each way to authenticate keepers, such as a CA: the addresses that may get the token. */
   readonly addresses: Readonly<Record<string, readonly string[]>>
 }
 
-/** It differs from the hash that keepers store, so the name is of no use to a keeper's clients. */
+/** The file name differs from the hash that keepers store, so it is useless in a request to a keeper. */
 const fileOf = (token: string): string => createHmac('sha256', token).update('accepted-tokens').digest('hex')
 
-/** The memory as one run of a command sees it. */
+/** Reads and writes those files for one run of a command. */
 export class TokenMemory {
   /** The sites whose next change of cluster, CA or address the operator has confirmed. */
   readonly confirmed: Set<string> = new Set()

@@ -6,14 +6,14 @@ import type { SiteClient } from '../sites/sites.js'
 export interface WaveChange {
   /** The source or the secret, as `subjectOf` names it. */
   readonly subject: string
-  /** The start of its id. It is the same in every run. */
+  /** The prefix of the change's id. It is the same in every run. */
   readonly key: string
   readonly author: string
   /** Tries the change at one site, and writes nothing. Rejects if the site would refuse it. */
   check(context: SiteClient, needsUndo: boolean, leftOut: string[]): Promise<Checked>
 }
 
-/** A change that one site would take. */
+/** The result of the check at a site that would accept the change. */
 export interface Checked {
   readonly revision: number
   /** True if the site has these files, or this value. */
@@ -32,12 +32,12 @@ export interface Checked {
   publish(wave: Wave): Promise<void>
 }
 
-/** A key for these parts. Each counts with its length, so that no two lists give the same text. */
+/** Hashes the parts. Each is prefixed with its length, so that no two lists give the same input. */
 export function keyOf(parts: Iterable<string | Uint8Array>): string {
   const hash = createHash('sha256')
   for (const part of parts) hash.update(`${Buffer.byteLength(part)}:`).update(part)
   return hash.digest('hex').slice(0, WAVE_KEY_CHARS)
 }
 
-/** The key of the undos by which waves take a change back. A second run knows by it that the change has failed. */
+/** The id prefix of the undos that take a change back. A second run concludes from such an undo that the change has failed. */
 export const takeBackKey = (id: string): string => keyOf(['take back', id])

@@ -1,4 +1,4 @@
-/** Before the first wave: every site tries the change, and says what its history has. */
+/** Before the first wave, runs the change as a dry run at every site, and reads the site's history. */
 
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -26,7 +26,7 @@ export interface Check {
   readonly seen: readonly CheckedSite[]
   /** By site. */
   readonly errors: ReadonlyMap<string, KeeperError>
-  /** By site, for all sites of the check. They are kept back, because a check may be repeated. */
+  /** Each site's events. They are buffered, because a check may be repeated. */
   readonly events: ReadonlyMap<string, readonly ClientEvent[]>
 }
 
@@ -63,7 +63,7 @@ export async function checkEverywhere(
       },
     ]
   }
-  const seen = await Promise.all(
+  const answers = await Promise.all(
     sites.map((site) =>
       checkAt(site).catch((thrown) => {
         errors.set(site.name, asKeeperError(thrown))
@@ -71,25 +71,24 @@ export async function checkEverywhere(
       }),
     ),
   )
+  const seen = answers.flat()
   const namedAt = ({ checked, stalled = [] }: CheckedSite): string[] => [
     ...(checked?.leftOut ?? []),
     ...stalled.flatMap(namesOf).map(plainName),
   ]
-  const named = new Set([...leftOut, ...seen.flat().flatMap(namedAt)])
+  const named = new Set([...leftOut, ...seen.flatMap(namedAt)])
   if (named.size > leftOut.length && ![...errors.values()].some(isKeeperFailure)) {
-    for (const { context } of seen.flat()) all.disconnect(context)
+    for (const { context } of seen) all.disconnect(context)
     return checkEverywhere(all, sites, change, needsUndo, doubted, [...named])
   }
-  for (const one of seen.flat()) {
-    const error = misnamed(one, seen.flat())
+  const histories = seen.map(({ history }) => history.sets)
+  for (const one of seen) {
+    const error = misnamed(one, seen)
     if (error) errors.set(one.site, error)
-    for (const name of oldSecrets(
-      one.history.sets,
-      seen.flat().map(({ history }) => history.sets),
-    ))
+    for (const name of oldSecrets(one.history.sets, histories))
       if (secretSubject(name) !== change.subject) one.context.notify({ kind: 'secret-behind', name })
   }
-  return { seen: seen.flat(), errors, events }
+  return { seen, errors, events }
 }
 
 /** Two entries that are mixed up would send the first wave to the wrong site. Sites may share a label, though. */

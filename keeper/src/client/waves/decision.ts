@@ -1,4 +1,4 @@
-/** Decides from the sites' histories what a run does: begin, continue, finish a take-back, or give way. No I/O. */
+/** Decides from the sites' histories whether a run begins, continues, finishes a take-back, or stops for another change. No I/O. */
 
 import { limits } from '../../base/limits.js'
 import { KEEPER_AUTHOR } from '../../model/records/config.js'
@@ -16,14 +16,14 @@ import {
 import { namesOf } from '../undoing.js'
 import { type Checked, takeBackKey, type WaveChange } from './change.js'
 
-/** What a site has said before the first wave. */
+/** A site's state before the first wave. */
 export interface SiteSurvey {
   readonly site: string
   readonly history: SiteHistory
   /** The site's own time. */
   readonly nowMs: number
   readonly holds: readonly string[]
-  /** The other changes whose configs the waves leave out: those of `stalledAt`, and those whose verdict stays in doubt. */
+  /** The other changes whose configs the waves leave out: those that `stalledAt` finds, and those with an inconclusive verdict. */
   readonly stalled?: readonly ChangeSet[]
   /** Undefined if the site would refuse the change. */
   readonly checked: Pick<Checked, 'isLive' | 'revision'> | undefined
@@ -33,7 +33,7 @@ export type WavesDecision =
   | { readonly to: 'go'; readonly id: string }
   /** An earlier run has found that the change fails at `site`, and has not ended its take-back. */
   | { readonly to: 'take-back'; readonly id: string; readonly site: string; readonly standing: Standing }
-  /** Another change of the same source or secret is on its way, at `site`. */
+  /** Another change of the same source or secret is in progress at `site`. */
   | { readonly to: 'give-way'; readonly id: string; readonly site: string; readonly standing: Standing }
 
 interface Rules {
@@ -90,7 +90,7 @@ function isFollowed(found: readonly Found[], subject: string): boolean {
 export const hasEnded = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
   sites.some(({ standing }) => standing.set?.waveEnded)
 
-/** A site at which the change reaches a role with `takeBack: false` speaks for all. */
+/** If the change reaches a role with `takeBack: false` at one site, all sites keep the change. */
 export const isKept = (sites: readonly Pick<Found, 'standing'>[]): boolean =>
   sites.some(({ standing }) => standing.set?.isKept)
 
@@ -113,7 +113,7 @@ export function openChange(
   })
 }
 
-/** For a change without a recorded end: it was given up, or a release before 0.14.0 has stored it. */
+/** True if a change without a recorded end is too old to resume. It was abandoned, or a release before 0.14.0 has stored it. */
 function isOver(found: readonly Found[], { watchMs }: Pick<Rules, 'watchMs'>): boolean {
   if (found.some(({ standing }) => standing.stage === 'parked' || standing.stage === 'rolling-out')) return false
   const ageMs = Math.min(...found.map(({ nowMs, standing }) => nowMs - standing.movedMs))
@@ -149,7 +149,7 @@ function newestIds(subject: string, all: readonly SiteSurvey[]): string[] {
   return [...new Set(newest.map(({ id }) => id).filter(isWaveId))]
 }
 
-/** The other changes whose rollout has halted or is paused at a site. They keep only their own roles from changing. */
+/** The other changes whose rollout has halted or is paused at a site. They block only the changes of their own roles. */
 export function stalledAt(
   { key, subject }: Pick<WaveChange, 'key' | 'subject'>,
   { sets, rollouts }: SiteHistory,
@@ -179,7 +179,7 @@ function otherOnItsWay(
     const found = foundAt(all, id)
     const stages = found.map(({ standing }) => standing.stage)
     if (found.some(({ standing }) => hasFailed(standing) || standing.stage === 'replaced')) continue
-    // Its command has stopped.
+    // The command of a change with an inconclusive or bad verdict has stopped.
     if (found.some(({ standing }) => standing.stage === 'live' && standing.set?.isDoubted)) continue
     const busy = found.find(
       ({ standing: { stage, movedMs, set }, nowMs }) =>

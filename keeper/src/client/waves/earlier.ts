@@ -1,4 +1,4 @@
-/** Finds the earlier publishes at a site that its wave passes on, because they need a `good` verdict too. No I/O. */
+/** Finds a site's earlier publishes whose content the waves would bring to later sites. They need a `good` verdict too. No I/O. */
 
 import { plainName } from '../../model/sources.js'
 import { type ChangeSet, subjectOf } from '../sites/history.js'
@@ -13,8 +13,8 @@ interface Passage {
 }
 
 /**
- * Newest first, each with only the configs that count: those that later sites lack, and at a site that has the files
- * already, those of its last publish. Waves that are done and ways back need no further verdict.
+ * Returns the publishes newest first. Each lists only the configs that later sites lack. At a site that already has the files, the
+ * configs of its last publish count too. Finished waves, reverts and undos need no further verdict.
  */
 export function earlierAt(
   sets: readonly ChangeSet[],
@@ -34,8 +34,8 @@ export function earlierAt(
 }
 
 /**
- * The newest publish since the last finished waves that has failed and stayed, if later sites lack one of its configs.
- * Its victims count as sick before the next edit, so a `good` verdict on that edit does not show that it is the cure.
+ * The newest publish since the last finished waves that has failed and was not undone, if later sites lack one of its configs. The
+ * processes that it broke count as sick before the next change. So a `good` verdict on that change does not prove a fix.
  */
 export function failedAt(sets: readonly ChangeSet[], { id, subject, lacking }: Passage): ChangeSet | undefined {
   const isFailed = (set: ChangeSet): boolean =>

@@ -1,4 +1,4 @@
-/** What a wave does at one site, by the site's last answer. No I/O. */
+/** Decides from a site's last answer whether its wave passes, waits or stops. No I/O. */
 
 import type { ChangeVerdict__Output } from '@keeper/proto'
 import type { WaitGoal } from '../following.js'
@@ -6,7 +6,7 @@ import { isHalted } from '../rollouts.js'
 
 export interface Situation {
   readonly verdict: Pick<ChangeVerdict__Output, 'state' | 'cause'>
-  /** False if only the counts speak, so that no keeper sets a deadline. */
+  /** False if the keepers give only counts and no verdict. No keeper then sets a deadline. */
   readonly isJudged: boolean
   readonly isRollingOut: boolean
   /** True if a goal of a few processes is reached, and the rollout goes on. */
@@ -22,7 +22,7 @@ export function moveAt(
   watchMs: number,
 ): 'pass' | 'wait' | 'stop' {
   const isLate = waitedMs > timeoutMs
-  // A rollout has the wave's watch in its last step, which a goal of a few processes does not wait for.
+  // The keepers watch a rollout in its last step. A goal of a few processes is reached earlier, so the client times the watch.
   if (verdict.state === 'good') return isEarly && (watchedMs ?? 0) < watchMs ? 'wait' : 'pass'
   if (verdict.state === 'bad') return 'stop'
   // A halted rollout may go on by itself, so `--timeout` waits for it.

@@ -1,4 +1,4 @@
-/** Before the first wave: files that revert a change on its way take it back at all sites at once. */
+/** Before the first wave: if the files revert a change in progress, all sites take that change back at once. */
 
 import { asKeeperError, type KeeperError } from '../../base/errors.js'
 import { attemptOf } from '../../model/waves.js'

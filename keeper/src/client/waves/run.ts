@@ -37,7 +37,7 @@ export async function runWaves(
   if (decision.to === 'give-way' && !(reverted.sites.length > 0 && plan.dryRun))
     return { state: 'gave-way', run, decision }
   if (plan.dryRun) return { state: 'checked', run }
-  // A doubt about an earlier change must not stop all teams, so the run begins again without it.
+  // An inconclusive verdict on an earlier change must not stop all teams, so the run begins again without that change.
   const without = async (stop: Stop): Promise<WaveOutcome | undefined> => {
     const known = doubted.get(stop.site.name) ?? []
     if (stop.doubted.every((set) => set.secret || known.some(({ id }) => id === set.id))) return undefined
@@ -91,7 +91,7 @@ class Run implements RunState {
     return this.#stop(new Stop(failed, 'failure', 'bad', failureIn(standing) ?? ''))
   }
 
-  /** `without` may carry the change on without what a Stop doubts. It resolves with the outcome if it has. */
+  /** After a Stop, `without` may run the waves again without the inconclusive earlier changes. It then resolves with the outcome. */
   async go(without: (stop: Stop) => Promise<WaveOutcome | undefined>): Promise<WaveOutcome> {
     this.#notify({ kind: 'began', run: this })
     const interrupted = new Promise<never>((_, reject) => {
@@ -115,7 +115,7 @@ class Run implements RunState {
     const { client, namespace } = site.context
     if (!site.standing.set || site.standing.set.waveEnded) return
     await site
-      .patiently(() => client.call('changes', 'EndWave', { namespace, changeSet: this.id }))
+      .retrying(() => client.call('changes', 'EndWave', { namespace, changeSet: this.id }))
       .catch((thrown) => site.notify({ kind: 'end-unrecorded', error: asKeeperError(thrown) }))
   }
 
@@ -123,7 +123,7 @@ class Run implements RunState {
     return this.check.seen.find(({ site }) => site === name) as Check['seen'][number]
   }
 
-  /** A run goes only if every site has passed the check. */
+  /** The waves begin only if every site has passed the check, so `checked` is set. */
   #checked(site: WaveSite): Checked {
     return this.#seen(site).checked as Checked
   }
@@ -166,7 +166,7 @@ class Run implements RunState {
     }
   }
 
-  /** Meanwhile it looks at every site that has the change, because somebody may take it back there. */
+  /** Waits until these sites pass. Meanwhile it polls every site that has the change, because somebody may undo it there. */
   async #pass(sites: readonly WaveSite[], terms: WaveTerms): Promise<void> {
     const ended = new AbortController()
     const signal = AbortSignal.any([ended.signal, this.#signal])
@@ -182,14 +182,14 @@ class Run implements RunState {
     } finally {
       ended.abort()
     }
-    await atEach(having, (site) => site.look())
+    await atEach(having, (site) => site.poll())
   }
 
   async #stop(stop: Stop): Promise<WaveOutcome> {
     const { site, kind, message } = stop
     this.#notify({ kind: 'stopped', stop })
     if (kind !== 'failure' || this.#plan.keep || isKept(this.sites)) return { state: 'stopped', run: this, stop }
-    const result = typeof site.said === 'object' ? [resultOf(site.said)] : []
+    const result = typeof site.answer === 'object' ? [resultOf(site.answer)] : []
     return this.#takeBack(
       `failed at ${site.name}: ${[message, ...result].map(oneLine).join(' · ').replace(/ {2,}/g, ' ')}`,
     )
@@ -215,7 +215,7 @@ class Run implements RunState {
   }
 
   #interrupted(): WaveOutcome {
-    // A publish may be on its way.
+    // A publish may be in flight, so the state of its site is unknown.
     for (const site of this.sites)
       site.isSilent ||= site.isBegun && site.standing.stage === 'absent' && !this.#checked(site).isLive
     return { state: 'interrupted', run: this }

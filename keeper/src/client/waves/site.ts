@@ -35,7 +35,7 @@ export class Stop extends Error {
   readonly kind: 'failure' | 'halt'
   /** `conflict`: another change has come between. An error is that of a call. */
   readonly why: 'bad' | 'inconclusive' | 'needs-restart' | 'conflict' | KeeperError
-  /** The earlier publishes, if only their verdict is open or inconclusive. */
+  /** The earlier publishes whose pending or inconclusive verdict is the only reason for this stop. */
   doubted: readonly ChangeSet[] = []
   /** True if the message begins with the revision. */
   isVerdict = false
@@ -74,14 +74,14 @@ const verdictOfCounts = (view: FollowView__Output): SiteVerdict => ({
   watchLeftMs: 0,
 })
 
-/** What a site has said last. With `isEarly` its goal is reached, but its rollout goes on. */
-export interface Said {
+/** A site's last answer. With `isEarly` its goal is reached, but its rollout goes on. */
+export interface SiteAnswer {
   readonly view: FollowView__Output
   readonly verdict: SiteVerdict
   readonly isEarly: boolean
 }
 
-export const resultOf = ({ view, verdict }: Said): string =>
+export const resultOf = ({ view, verdict }: SiteAnswer): string =>
   `${headline(view)}${verdict.cause === 'untried' ? ' · nothing tried it' : ''}`
 
 export type WaveSiteEvent =
@@ -90,13 +90,13 @@ export type WaveSiteEvent =
   /** The verdict is still open. */
   | { readonly kind: 'judging'; readonly view: FollowView__Output }
   | { readonly kind: 'watching'; readonly leftMs: number }
-  /** The change is undone, but not every process is well with the values from before. */
+  /** The change is undone, but not every process is healthy with the previous values. */
   | { readonly kind: 'stragglers'; readonly view: FollowView__Output | undefined }
   | { readonly kind: 'end-unrecorded'; readonly error: KeeperError }
 
 export const allProcesses: WaitGoal = { share: 1, count: 0, selector: {}, timeoutMs: limits.applyWaitDefaultMs }
 
-/** The change sets that a look reads first. */
+/** The number of change sets that a poll reads first. */
 const RECENT_SETS = 20
 
 export interface WaveTerms {
@@ -108,7 +108,7 @@ export interface WaveTerms {
 
 interface Followed extends WaveTerms {
   readonly changed: Changed
-  /** The earlier publishes that it is about; none for the change itself. */
+  /** The earlier publishes that are followed. Empty if the change itself is followed. */
   readonly earlier: readonly ChangeSet[]
 }
 
@@ -119,10 +119,10 @@ export class WaveSite {
   /** From 1. */
   readonly wave: number
   readonly id: string
-  /** As of the last look. */
+  /** As of the last poll. */
   standing: Standing
   history: SiteHistory
-  /** True if it has not answered since that look. */
+  /** True if the site has not answered since that poll. */
   isSilent = false
   /** True once this run has sent the change there. */
   isBegun = false
@@ -132,11 +132,11 @@ export class WaveSite {
   readonly isResumed: boolean
   /** True if the change is undone, and some process has not taken the values from before. */
   hasStragglers = false
-  /** `ended`: earlier waves have brought the change to its end here. Undefined if it has judged nothing. */
-  said: Said | 'ended' | undefined
+  /** `ended`: an earlier run has finished the waves at this site. Undefined until the site gives a verdict. */
+  answer: SiteAnswer | 'ended' | undefined
   /** The share of its processes that were sick before the change. */
   sickShare = 0
-  /** The earlier publishes that its wave passes on. */
+  /** As `earlierAt` finds them. */
   earlier: readonly ChangeSet[] = []
   /** As `failedAt` finds it. */
   failed: ChangeSet | undefined
@@ -166,7 +166,7 @@ export class WaveSite {
   }
 
   /** Repeats a step through a failover. Rejects with E_TIMEOUT when the site has been silent for too long. */
-  async patiently<Result>(step: () => Promise<Result>): Promise<Result> {
+  async retrying<Result>(step: () => Promise<Result>): Promise<Result> {
     const endMs = performance.now() + limits.waveSilentMs
     const repeat = async (): Promise<Result> => {
       for (;;) {
@@ -187,7 +187,7 @@ export class WaveSite {
   }
 
   async read(): Promise<Standing> {
-    const history = await this.patiently(async () => {
+    const history = await this.retrying(async () => {
       const recent = await readHistory(this.context, RECENT_SETS)
       const isEnough = recent.sets.length < RECENT_SETS || standingOf(recent, this.id).stage !== 'absent'
       return isEnough ? recent : await readHistory(this.context, limits.undoChangeSetsMax)
@@ -198,8 +198,8 @@ export class WaveSite {
     return this.standing
   }
 
-  /** Rejects with a Stop unless the site answers, and nothing there speaks against the change. */
-  async look(): Promise<void> {
+  /** Reads the site's history. Rejects with a Stop if the change has failed, is stale, or was replaced there. */
+  async poll(): Promise<void> {
     const wasParked = this.standing.stage === 'parked'
     const standing = await this.read()
     const { stage, parked, later } = standing
@@ -214,7 +214,7 @@ export class WaveSite {
       throw new Stop(this, 'halt', 'bad', `the earlier r${withdrawn.set?.revision}: ${failureIn(withdrawn)}`)
   }
 
-  /** If the site's keepers have taken the change back, their verdict has the words that `--wait` prints. */
+  /** If the site's keepers have taken the change back, returns a Stop with their verdict, so that the text matches `--wait`. */
   async #keepersFailure({ set, later }: Standing): Promise<Stop | undefined> {
     const names = set && later?.author === KEEPER_AUTHOR ? await this.changedNames() : []
     if (!set || names.length === 0) return undefined
@@ -229,11 +229,11 @@ export class WaveSite {
     return verdict.fate === 'went-back' ? this.#stopFor(followed, view, verdict) : undefined
   }
 
-  /** Looks again and again, until `signal` aborts. */
+  /** Polls the site until `signal` aborts. */
   async monitor(signal: AbortSignal): Promise<never> {
     for (;;) {
       await sleep(limits.wavePollMs, undefined, { signal })
-      await this.look()
+      await this.poll()
     }
   }
 
@@ -245,10 +245,10 @@ export class WaveSite {
       await this.#whileAnswering(() => checked.publish(wave))
     } catch (thrown) {
       // An earlier attempt may have published the change, and its undo is the reason for this refusal.
-      if (!this.isSilent) await this.look()
+      if (!this.isSilent) await this.poll()
       throw thrown
     }
-    await this.look()
+    await this.poll()
   }
 
   /** Repeats a long step after a keeper's failure, for as long as the site answers. */
@@ -277,11 +277,11 @@ export class WaveSite {
     await this.#untilApproved(terms.wait, signal)
     const { set, hasRollout } = this.standing
     const names = await this.changedNames()
-    if (set?.waveEnded) this.said = 'ended'
+    if (set?.waveEnded) this.answer = 'ended'
     else if (set && names.length > 0)
       await this.#untilGood({ ...terms, changed: { names, revision: set.revision, hasRollout }, earlier: [] }, signal)
-    // The change itself came first, because it may be the cure.
-    const { said, earlier } = this
+    // The earlier publishes are followed after the change itself, because the change may fix them.
+    const { answer, earlier } = this
     const rolling = earlier.filter(({ id }) =>
       this.history.rollouts.some((one) => one.changeSet === id && isInProgress(one)),
     )
@@ -291,8 +291,8 @@ export class WaveSite {
       const changed = { names: earlier.flatMap(namesOf), revision: 0 }
       await this.#untilGood({ ...terms, watchMs: set ? 0 : terms.watchMs, changed, earlier }, signal)
     }
-    this.said = said
-    const sick = typeof said === 'object' ? said.view.settling?.skipped.filter(({ wasSick }) => wasSick) : undefined
+    this.answer = answer
+    const sick = typeof answer === 'object' ? answer.view.settling?.skipped.filter(({ wasSick }) => wasSick) : undefined
     if (!this.failed || !sick?.length || terms.wait.share < 1) return
     const victims = briefList(sick.map(({ instance }) => instance).sort())
     const message = `it has not cured ${victims} after the earlier r${this.failed.revision} · a share such as --wait 90% allows for that`
@@ -303,7 +303,7 @@ export class WaveSite {
     const { changed, wait, watchMs } = followed
     const beganAt = performance.now()
     const ended = new AbortController()
-    // This only shows the steps.
+    // This call only reports the rollout's progress.
     if (changed.hasRollout) awaitRollout({ ...this.context, signal: ended.signal }, changed, wait).catch(() => {})
     let watchedAt: number | undefined
     try {
@@ -328,9 +328,9 @@ export class WaveSite {
     }
   }
 
-  async #ask({ changed, wait, watchMs }: Followed): Promise<Said> {
+  async #ask({ changed, wait, watchMs }: Followed): Promise<SiteAnswer> {
     const { context } = this
-    const view = await this.patiently(() => viewNow(context, changed, wait, watchMs))
+    const view = await this.retrying(() => viewNow(context, changed, wait, watchMs))
     if (!view) throw context.signal.reason
     const verdict = view.verdict ?? verdictOfCounts(view)
     // The verdict counts only the role that decided.
@@ -340,12 +340,12 @@ export class WaveSite {
     )
     this.sickShare = Math.max(this.sickShare, sick / (view.processes || 1))
     const isEarly = verdict.state === 'good' && !isMajority(wait) && this.standing.stage === 'rolling-out'
-    // An early verdict leaves the rollout out, so it knows nothing of the processes that have reached the goal.
-    this.said = { view, isEarly, verdict: isEarly && view.applied > 0 ? { ...verdict, cause: 'proven' } : verdict }
-    return this.said
+    // An early verdict ignores the rollout, so it does not count the processes that have reached the goal.
+    this.answer = { view, isEarly, verdict: isEarly && view.applied > 0 ? { ...verdict, cause: 'proven' } : verdict }
+    return this.answer
   }
 
-  /** For a verdict that is not `good`. Only the change's own failure takes it back. */
+  /** Builds the Stop for a verdict that is not `good`. Only a bad verdict on the change itself is a failure. */
   async #stopFor({ earlier, keep }: Followed, view: FollowView__Output, verdict: SiteVerdict): Promise<Stop> {
     const { state, cause, role, reason } = verdict
     // A keeper of 0.14.0 names no revision.
@@ -373,7 +373,7 @@ export class WaveSite {
     const { set } = this.standing
     if (!set?.secret) return set ? namesOf(set) : []
     const { client, namespace } = this.context
-    const found = await this.patiently(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id }))
+    const found = await this.retrying(() => client.call('changes', 'FindChangeSet', { namespace, changeSet: this.id }))
     return found.secretUsers
   }
 
@@ -389,7 +389,7 @@ export class WaveSite {
   }
 }
 
-/** True while all these rollouts are well in their last step, and that has the wave's watch. */
+/** True while all these rollouts are healthy in their last step, and that step lasts `watchMs`. */
 const isInLastWatch = (rollouts: SiteHistory['rollouts'], watchMs: number): boolean =>
   watchMs > 0 &&
   rollouts.every((one) => one.step === one.steps && one.watchMs === watchMs && one.verdict?.cause === 'watching')

@@ -22,7 +22,7 @@ export async function takeBack(site: WaveSite, by: Why): Promise<void> {
   if ((await site.read()).stage === 'parked')
     await unlessDone(site, () => client.call('control', 'Reject', { namespace, id: site.id, ...by }), true)
   if (site.standing.set && !site.standing.set.undone) await undo(site, by)
-  // An earlier run, the keepers or an operator may have made the undo. Nobody has seen it arrive then.
+  // Also wait for an undo by an earlier run, the keepers or an operator, because nobody has checked that it reached the processes.
   const { stage, later } = site.standing
   if (stage === 'undone' && later) await waitForUndo(site, later)
 }
@@ -51,15 +51,15 @@ async function waitForUndo(site: WaveSite, undone: ChangeSet): Promise<void> {
 }
 
 /**
- * Takes a step, and reads the result. A refusal does not count if somebody else has taken the change back meanwhile,
- * or with `mayBePublished` has approved it.
+ * Runs `step`, and reads the site's history again. A refusal is ignored if somebody else has taken the change back meanwhile. With
+ * `mayBePublished` it is also ignored if somebody has approved the change.
  */
 async function unlessDone<Result>(
   site: WaveSite,
   step: () => Promise<Result>,
   mayBePublished = false,
 ): Promise<Result | undefined> {
-  const result = await site.patiently(step).catch(asKeeperError)
+  const result = await site.retrying(step).catch(asKeeperError)
   if (site.isSilent) throw result
   const standing = await site.read()
   if (!(result instanceof KeeperError)) return result

@@ -10,7 +10,7 @@ export interface RunPlan extends WavePlan, WaveTerms {
   readonly onlyRevert: boolean
 }
 
-/** One change on its way. Its sites are as of their last look. */
+/** A change in progress. Each site has the state of its last poll. */
 export interface RunState {
   readonly id: string
   readonly check: Check
@@ -26,7 +26,7 @@ export type WaveEvent =
   | { readonly kind: 'began'; readonly run: RunState }
   | { readonly kind: 'at-site'; readonly site: WaveSite; readonly event: WaveSiteEvent }
   | { readonly kind: 'passed'; readonly site: WaveSite }
-  /** `left-out`: the run begins again without the earlier changes that the stop doubts. */
+  /** `left-out`: the run begins again without the earlier changes in `stop.doubted`. */
   | { readonly kind: 'left-out' | 'stopped' | 'take-back-stopped'; readonly stop: Stop }
 
 export type WaveOutcome =
