@@ -30,3 +30,13 @@ export function nameOf(command: Command): string {
   const above = command.parent
   return above?.parent ? `${nameOf(above)} ${command.name()}` : command.name()
 }
+
+const exitCodes = new WeakMap<Command, number>()
+
+/** Records the exit code of a command on its root program. */
+export function exitWith(command: Command, code: number): void {
+  exitCodes.set(rootOf(command), code)
+}
+
+/** The recorded exit code; 0 if there is none. */
+export const exitCodeOf = (root: Command): number => exitCodes.get(root) ?? 0

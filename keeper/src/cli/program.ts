@@ -4,9 +4,8 @@ import { versionNumber } from '../base/version.js'
 import { commandNames, commandOutlines, isHiddenCommand, loadCommands } from './commands.js'
 import { withOverview } from './help.js'
 import { shortReason } from './input/reason.js'
-import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
-import { nameOf, type ProcessIo, withIo } from './process-io.js'
+import { exitCodeOf, nameOf, type ProcessIo, withIo } from './process-io.js'
 
 /** The program with all its commands. `env` supplies the defaults of options. */
 export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promise<Command> =>

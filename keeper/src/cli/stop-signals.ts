@@ -5,8 +5,8 @@ const signals = ['SIGINT', 'SIGTERM'] as const
 type Listen = (signal: (typeof signals)[number], listener: () => void) => unknown
 
 /**
- * Calls `stop` at the first SIGINT or SIGTERM. It listens a moment longer, because a wrapper such as npm forwards a
- * signal that its whole group got. A later one ends the process. Returns a function that stops listening.
+ * Calls `stop` at the first SIGINT or SIGTERM. It ignores a repeat for a moment, because a wrapper such as npm forwards a signal that
+ * its whole group got. A later signal ends the process. Returns a function that stops listening.
  */
 export function stopOnSignals(source: { readonly on: Listen; readonly off: Listen }, stop: () => void): () => void {
   let timer: NodeJS.Timeout | undefined

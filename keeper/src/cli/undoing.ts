@@ -31,7 +31,7 @@ export interface UndoDoubt {
   readonly text: string
   /** Without a terminal, the undo then needs `--yes`. Otherwise it goes on with a note. */
   readonly stopsScripts: boolean
-  /** Set if no answer helps: the command that names the older change. */
+  /** If set, the undo is refused even with `--yes`. This command undoes the older change by its id or revision. */
   readonly instead?: string
 }
 

@@ -19,7 +19,7 @@ import { collect, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { printExitList } from '../profile/print-stacks.js'
-import { interrupted } from '../waiting/processes.js'
+import { interrupted } from '../waiting/actions.js'
 import { bareLogsCommand, type LogOptions, linesOf, printLog } from './logs.js'
 import { megabytesOf, percentOf } from './ps.js'
 
@@ -101,7 +101,7 @@ const stateHome = (): string =>
 
 const dataDirOf = ({ dataDir, name = hostname() }: Options): string => dataDir ?? join(stateHome(), name)
 
-/** The users of its programs pass through the data folder. */
+/** The mode lets the users of the agent's programs traverse the data folder. */
 const joins = async (options: Options): Promise<Joining> => ({
   folder: dataDirOf(options),
   mode: 0o755,
@@ -162,11 +162,8 @@ async function askAgent<Answer>({ dataDir, name }: Options, request: LocalReques
   const known = dataDir || name ? [] : await readdir(stateHome()).catch(() => [])
   if (known.length > 1) throw invalidArgument(`this host has several agents: give --name ${known.join(' or --name ')}`)
   const { askLocally } = await import('@keeper/agent')
-  return askLocally<Answer>(dataDir ?? join(stateHome(), name ?? known[0] ?? hostname()), request).catch(
-    (error: unknown) => {
-      throw typedError(error)
-    },
-  )
+  const folder = dataDir ?? join(stateHome(), name ?? known[0] ?? hostname())
+  return askLocally<Answer>(folder, request).catch((error: unknown) => Promise.reject(typedError(error)))
 }
 
 async function ps({ output }: Context, _args: [], options: Options): Promise<undefined> {
@@ -209,7 +206,7 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
   return ExitCode.done
 }
 
-/** The agent answers a stop when the program is gone. Its `init` may run on then, for the role's `stop` time at most. */
+/** The agent answers a stop once the program has exited. The role's `init` may still run then, for at most the role's `stop` time. */
 async function untilIdle(context: Context, options: Options, path: string): Promise<number> {
   const unfinished = async () =>
     (await askAgent<LocalProcess[]>(options, { kind: 'ps' }))

@@ -128,7 +128,7 @@ async function publish(
   return sendApply(context, { ...header, refuseTypeChanges: false }, tree)
 }
 
-/** A wait for unchanged files is about the live values, so it also passes if one of them has gone back meanwhile. */
+/** A wait for unchanged files follows the live values, so it also passes if one was undone meanwhile. Throws E_HELD in that case. */
 async function checkStillLive(
   context: Context,
   { header, tree }: ApplyInput,

@@ -46,7 +46,7 @@ const portOf = ({ port }: Options): number => parseWhole('--port', port, 0, PORT
 async function serveOne(context: Context, options: Options & GlobalOptions, env: NodeJS.ProcessEnv): Promise<number> {
   const port = portOf(options)
   const connection = connectionOf(options, env.KEEPER_TOKEN)
-  // Wrong options show here, and not only in the browser.
+  // This call makes wrong options fail here, and not only in the browser.
   await context.client.call('cluster', 'Status', {})
   const dial = async () => {
     const client = new KeeperClient(connection.endpoints, connection)

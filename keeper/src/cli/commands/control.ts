@@ -17,10 +17,6 @@ Keeper brakes by itself in three cases:
 Examples:
   keeper control lift-brakes --reason "rack 7 is gone"`
 
-/**
- * `keeper control`: pauses and resumes all automation, and lifts the safety brakes. A brake stops Keeper from replacing
- * or restarting processes in the doubtful cases that `brakesHelp` lists.
- */
 export const controlCommand = (): Command =>
   new Command('control')
     .description('Pause or resume automation (slots, events and schedules), or lift the safety brakes')

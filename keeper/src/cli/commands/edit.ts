@@ -53,11 +53,12 @@ export function editCommand(): Command {
         const hasOverlays = options.file === undefined && options.site !== undefined && takesOverlays(name)
         const site = hasOverlays ? (await editedSite(context, options.site)).site : undefined
         const atSite = site === undefined ? undefined : siteEditOf(file, files, site)
-        const { live } = await fetchLive(context, name)
+        // A diff without revisions ends at the live revision.
+        const { toRevision } = await context.client.call('changes', 'Diff', { namespace: context.namespace, name })
         const header = exact<EditHeader>()({
           namespace: context.namespace,
           name,
-          baseRevision: live,
+          baseRevision: toRevision,
           author: await authorOf(),
           reason: options.reason,
           spreadMs: parseSpread(options),
@@ -113,7 +114,7 @@ async function editUntilAccepted(
     // Saving a refused text unchanged means that the user gives up.
     if (problems.length > 0 && (text === before || round > limits.editRoundsMax)) return givenUp(context, draft, text)
     const sent = fileToSend(live, text, atSite)
-    // The base must not get the site's own values. The keeper then only names the errors of the text.
+    // The base must not get the site's own values, so such a text is sent only as a dry run, to get its errors.
     const dryRun = sent.path === live.path && atSite?.hasOwnValues === true
     const result = await sendEdit(
       context,
@@ -139,7 +140,7 @@ async function editUntilAccepted(
   }
 }
 
-/** The base takes a text that no overlay can hold, such as one with a syntax error. */
+/** A text that no overlay can hold, such as one with a syntax error, is sent as the base file. */
 function fileToSend(live: LiveText, text: string, atSite: SiteEdit | undefined): EditedFile {
   const after = atSite?.overlayOf(text)
   return atSite && after !== undefined
@@ -182,10 +183,4 @@ async function withDraftPath(error: unknown, draft: EditorFile, text: string): P
   const place = await draft.keep(text)
   if (!(error instanceof KeeperError)) return error
   return new KeeperError(error.code, `${error.message}; your text is kept in ${place}`, { ...error.details })
-}
-
-/** Returns the config's live revision, which is where a diff without revisions ends. */
-async function fetchLive({ client, namespace }: Context, name: string): Promise<{ live: string }> {
-  const planned = await client.call('changes', 'Diff', { namespace, name })
-  return { live: planned.toRevision }
 }

@@ -54,7 +54,7 @@ export function eventsCommand(): Command {
 
 const timeOfLine = (line = ''): number => Date.parse(line.slice(0, line.indexOf(' ')))
 
-/** `--until` waits this much longer, because the leader records an event shortly after its cause. */
+/** With `--until`, `--follow` waits this much longer, because the leader records an event shortly after its cause. */
 const LATE_LINES_MS = 1_000
 const TIMER_MS_MAX = 2 ** 31 - 1
 

@@ -12,8 +12,8 @@ interface Options {
 }
 
 /**
- * The part of `install.sh` that follows the unpacking. Scripts of earlier releases run it too, so its arguments stay.
- * Without a unit it does nothing, and so shows that this release has the command.
+ * The part of `install.sh` that follows the unpacking. Scripts of earlier releases run it too, so its arguments must not change.
+ * Without a unit it does nothing. The script uses that to test whether a release has this command.
  */
 export const initHostCommand = (): Command =>
   new Command('init-host')
@@ -33,7 +33,7 @@ async function run({ output, signal }: Context, [units]: [string[]], options: Op
   const operator: Operator = { tell: (line) => output.line(`install.sh: ${line}`), signal }
   const { activate, startUnits } = await import('../install/activate.js')
   const command = options.back ? await previousCommand() : options.command
-  // The agent restarts first, because its way back is always open, and a keeper's may close.
+  // The agent restarts first, because it can always return to the old version. A keeper cannot once it has upgraded its data.
   const services = [
     ...(units.includes(AGENT_UNIT) ? [await (await import('../install/agent-service.js')).agentService()] : []),
     ...(units.includes(KEEPER_UNIT)
@@ -46,7 +46,7 @@ async function run({ output, signal }: Context, [units]: [string[]], options: Op
       await activate(command, services, operator, { isForced: options.force ?? false, isBack: options.back ?? false })
     return ExitCode.done
   } catch (cause) {
-    // A failed call of the system, as on a full disk, is no bug.
+    // A failed system call, as on a full disk, is not a bug in Keeper.
     if (cause instanceof Error && 'syscall' in cause) throw new KeeperError('E_INSTALL', cause.message, {}, { cause })
     throw cause
   } finally {

@@ -29,9 +29,7 @@ const addExamples = `  keeper init add cluster --agents h3=10.0.0.6 --team push/
   keeper init add cluster --zookeeper --zookeeper-tls off`
 const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster n1 h3 --days 90'
 
-/**
- * `keeper init`, with `add` and `renew`. The subcommands read the options of `init`, wherever they appear on the line.
- */
+/** The subcommands read the options of `init`, wherever they appear on the line. */
 export function initCommand(): Command {
   const action = <Args extends unknown[]>(body: (context: Context, args: Args, options: Options) => Promise<number>) =>
     withContext<Options, Args>(
@@ -115,7 +113,7 @@ const accessSteps = (folder: string, { missingLines, hasNewAccess }: WrittenClus
   ...(hasNewAccess ? [applyAccess(folder)] : []),
 ]
 
-/** The next steps for the clients. A `InitHost` without an address is a client. */
+/** The next steps for the clients, which are the hosts without an address. */
 const clientSteps = (hosts: readonly InitHost[]): string[] =>
   hosts
     .filter(({ address }) => address === undefined)

@@ -7,10 +7,9 @@ import { followStream } from '../../client/repeating.js'
 import { storedName } from '../../client/stored-name.js'
 import { pathOf } from '../../model/process.js'
 import { type Context, withContext } from '../context.js'
-import { deliveryAdvice } from '../output/delivery.js'
 import { ago, type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
+import { deliveryAdvice, deliveryCounts, fencedIn, isUnconfirmed, ledgerSummary } from '../output/published.js'
 import { warnIfStale } from '../output/stale.js'
 
 export function ledgerCommand(): Command {

@@ -36,7 +36,6 @@ interface Options extends Pick<WaveOptions, 'skip'> {
   output: GlobalOptions['output']
 }
 
-/** `keeper plan`: what an apply of a directory would change, and for which processes. */
 export function planCommand(): Command {
   return new Command('plan')
     .description(
@@ -109,13 +108,13 @@ async function planAt(
 async function planAtSites(chosen: Several, [dir]: [string], given: Options): Promise<number> {
   if (given.out !== undefined) throw oneSiteError('--out')
   const options = { ...given, source: sourceNameOf(dir, given) }
-  const { taken, skipped } = (await import('../sites/wave-plan.js')).wavePlanOf(chosen.choice, options)
+  const { strayOverlays, wavePlanOf } = await import('../sites/wave-plan.js')
+  const { taken, skipped } = wavePlanOf(chosen.choice, options)
   const several = chosen.among(taken)
   const secrets = options.check
     ? (await import('../../client/sites/old-secrets.js')).readOldSecrets(several)
     : undefined
   const directory = { dir, tree: await readDirectory(dir, several.output), origin: await readOrigin(dir, several) }
-  const { strayOverlays } = await import('../sites/stray-overlays.js')
   several.output.error(strayOverlays(directory.tree, several.choice.file))
   const plans = new Map<string, PrintedPlan>()
   const planOne = async (context: SiteContext): Promise<number> => {
@@ -135,9 +134,16 @@ async function planAtSites(chosen: Several, [dir]: [string], given: Options): Pr
   return printPlans(several, planOne, { dir, plans, skipped, isComment: options.output === 'markdown' })
 }
 
-function checkedExitCode(context: Context, plan: PrintedPlan, options: Options): number {
-  const code = exitCodeOf(plan)
-  return code === ExitCode.done && options.check ? check(context, plan) : code
+function checkedExitCode({ output }: Context, { summary, configs }: PrintedPlan, { check }: Options): number {
+  const [refusal] = summary.refusals
+  if (!summary.ok) return ExitCode.invalidConfig
+  if (refusal) return isErrorCode(refusal.code) ? errorKinds[refusal.code].exit : ExitCode.failed
+  // A hold would block a part of the apply.
+  if (summary.holds.length > 0) return ExitCode.conflict
+  const names = [...configs.map(({ name }) => name), ...summary.differing]
+  if (!check || (names.length === 0 && !hasDiffering(summary))) return ExitCode.done
+  output.error(`--check · the files differ from what is live${names.length > 0 ? `: ${briefList(names)}` : ''}`)
+  return ExitCode.failed
 }
 
 /** Adds the lists of instances in the changed configs, or with `areShown` in all. */
@@ -188,22 +194,6 @@ function showComment({ output }: Context, plan: PrintedPlan, dir: string): void 
   // A comment has no colours, also on a terminal.
   const description = describePlan({ ...output, terminal: false }, plan, dir)
   output.line(planComment(description, plan.summary.diagnostics, dir))
-}
-
-function exitCodeOf({ summary }: PrintedPlan): number {
-  const [refusal] = summary.refusals
-  if (!summary.ok) return ExitCode.invalidConfig
-  // A plan that a hold would block in part exits with the conflict code.
-  if (!refusal) return summary.holds.length > 0 ? ExitCode.conflict : ExitCode.done
-  return isErrorCode(refusal.code) ? errorKinds[refusal.code].exit : ExitCode.failed
-}
-
-/** The exit code of `--check` for a plan that nothing blocks. */
-function check({ output }: Context, { summary, configs }: PrintedPlan): number {
-  const names = [...configs.map(({ name }) => name), ...summary.differing]
-  if (names.length === 0 && !hasDiffering(summary)) return ExitCode.done
-  output.error(`--check · the files differ from what is live${names.length > 0 ? `: ${briefList(names)}` : ''}`)
-  return ExitCode.failed
 }
 
 async function savePlan(

@@ -11,8 +11,7 @@ import { confirmed } from '../input/confirm.js'
 import { refuseWaveOptions, skipOption, type WaveOptions, watchOption } from '../input/waves.js'
 import { counted } from '../output/counted.js'
 import type { Several } from '../sites/several.js'
-import { waitForAction } from '../waiting/actions.js'
-import { waitForStop } from '../waiting/processes.js'
+import { waitForAction, waitForStop } from '../waiting/actions.js'
 import { printPeers } from './ps.js'
 
 interface WaitOptions {

@@ -6,8 +6,7 @@ import { authorOf } from '../../client/git/author.js'
 import { type Context, withContext } from '../context.js'
 import { parseRevision, parseWhole, targetHelp } from '../input/arguments.js'
 import { fetchMerged, fetchStored, type ProfileQuery, takeProfiles } from '../profile/fetch-profiles.js'
-import { printKept } from '../profile/print-kept.js'
-import { printProfiles } from '../profile/print-profiles.js'
+import { printKept, printProfiles } from '../profile/print-profiles.js'
 import { printStacks } from '../profile/print-stacks.js'
 
 interface Options {

@@ -326,7 +326,6 @@ interface Options {
   all?: boolean
 }
 
-/** `keeper ps`: lists processes. */
 export function psCommand(): Command {
   return new Command('ps')
     .description('List processes with their state, health and resource usage, and whether they run the live configs')

@@ -24,15 +24,11 @@ export function recoverQuorumCommand(): Command {
         const remains = await examineRemains(dataDir)
         const { identity, lastIndex, lastTerm, commit, lastWallMs, writtenWallMs, condition } = remains
         if (!output.json) {
-          output.line(
+          output.line([
             `${dataDir} is ${identity.memberName} of cluster ${identity.clusterId}, epoch ${identity.storeEpoch}`,
-          )
-          output.line(
             `its log ends at entry ${lastIndex} of term ${lastTerm}${atTime(lastWallMs)}; it knows ${commit} to be committed; last written${atTime(writtenWallMs)}`,
-          )
-          output.line(
             `lost: every write that the others acknowledged after entry ${lastIndex}${atTime(lastWallMs)}: their number is unknown`,
-          )
+          ])
           if (lastIndex > commit)
             output.line(
               `${lastIndex - commit} entries after ${commit} may never have been acknowledged; they count from now on`,

@@ -27,7 +27,7 @@ async function release(context: Context, [given]: [string], { reason }: { reason
   }
 }
 
-/** No config has such a name, because each lies in a folder. A revision is none, because sites count their own. */
+/** Matches no config, because a config's name has a slash. A revision is not accepted, because each site counts its own. */
 const CHANGE_ID = /^[0-9a-f]{4,}(-\d+)?$/
 
 /** The held configs of a change set, without those that a later change has held anew. */

@@ -54,7 +54,10 @@ export const rolloutCommand = (): Command =>
       ),
     )
 
-/** The open watches and the last other one, or all. A rollout's own line says everything but that it is bad and stays. */
+/**
+ * The open watches and the last closed one, or all. The watch of a rollout is shown only if it is bad and stays, because the rollout's
+ * line has the rest.
+ */
 function shownWatches(
   watches: readonly WatchView__Output[],
   rollouts: readonly RolloutView__Output[],

@@ -18,7 +18,6 @@ import { exportSchemas } from '../files/editor-files.js'
 import { readDirectory } from '../files/read-directory.js'
 import { counted } from '../output/counted.js'
 
-/** `keeper schema`: generates schemas from values (`init`), or for editors (`export`). */
 export function schemaCommand(): Command {
   return new Command('schema')
     .description('Generate schemas from the current values, or for editors')

@@ -95,7 +95,7 @@ Examples:
     )
 }
 
-/** Stores a secret's value. `rotate` sets `mustExist`, so that it never creates a secret. */
+/** `rotate` sets `mustExist`, so that it never creates a secret. */
 async function put(context: Context, name: string, options: PutOptions, mustExist: boolean): Promise<number> {
   const { client, output, namespace } = context
   refuseWaveOptions(options)
@@ -109,7 +109,6 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
     return wait ? waitForPublished(context, result, wait) : code
   }
   const done = await client.call('secrets', 'Put', { ...request, now: options.now ?? false })
-  // `plain` converts a protobuf message to the form of `--output json`.
   if (output.json) output.value({ name, ...(plain(done) as object) })
   else {
     const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config that you may read uses it'
@@ -121,7 +120,6 @@ async function put(context: Context, name: string, options: PutOptions, mustExis
 }
 
 async function readValue(name: string, { fromFile, keepNewline }: PutOptions): Promise<Buffer> {
-  // The second argument is the prompt, for a value that is typed in.
   const bytes = await readSecret(fromFile, `${name}: `)
   return keepNewline ? bytes : withoutNewline(bytes)
 }
@@ -199,7 +197,6 @@ Keep a copy of the file in a safe place.`,
     )
     .action(
       withContext<object, [string]>(async ({ output }, [file]) => {
-        // A sealing key encrypts secrets. `isFirst` is true if the file had no key before.
         const { id, isFirst } = await addSealingKey(file)
         if (output.json) output.value({ file, key: id })
         else output.line(`${file}: key ${id}${isFirst ? '' : ', in front of the others'}`)

@@ -56,7 +56,6 @@ const fileOptions = (): Map<string, 'boolean' | 'string'> =>
 
 const logLevels: readonly string[] = ['debug', 'info', 'warn', 'error']
 
-/** `keeper serve`: runs a keeper until SIGTERM or Ctrl-C. */
 export function serveCommand(): Command {
   const command = new Command('serve')
     .description('Run a keeper')

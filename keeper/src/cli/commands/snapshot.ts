@@ -12,7 +12,6 @@ import { parseCluster, requireOut } from '../input/arguments.js'
 import { loadSealingKeys } from '../input/sealing-keys.js'
 import type { Output } from '../output/output.js'
 
-/** `keeper snapshot`: saves all state to a file, inspects such a file, or restores from it. */
 export const snapshotCommand = (): Command =>
   new Command('snapshot')
     .description('Save a snapshot of all state, show its status, or restore it')
@@ -155,7 +154,7 @@ async function* download({ client, signal }: Context): AsyncGenerator<SnapshotPi
   yield* untilStopped(call, signal, 'stopped before the snapshot was complete')
 }
 
-/** Tells the cluster of its backup. Returns whether it has recorded that. The file is good either way. */
+/** Asks the cluster to record the backup, and returns whether it has. The file is valid either way. */
 async function confirm({ client, output }: Context, header: SnapshotHeader): Promise<boolean> {
   const { clusterId, storeEpoch, wallMs } = header
   const failure = await client
@@ -168,19 +167,15 @@ async function confirm({ client, output }: Context, header: SnapshotHeader): Pro
 }
 
 async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece__Output>, output: Output) {
-  const handle = await open(partial, 'w', 0o600)
+  await using handle = await open(partial, 'w', 0o600)
   let [bytes, records, total] = [0, 0, 0]
-  try {
-    for await (const piece of pieces) {
-      await handle.writeFile(piece.bytes)
-      bytes += piece.bytes.length
-      records = Number(piece.records)
-      total = Math.max(total, Number(piece.recordsTotal))
-      output.progress(`${records} of ${total} records`)
-    }
-    await syncFile(handle)
-  } finally {
-    await handle.close()
+  for await (const piece of pieces) {
+    await handle.writeFile(piece.bytes)
+    bytes += piece.bytes.length
+    records = Number(piece.records)
+    total = Math.max(total, Number(piece.recordsTotal))
+    output.progress(`${records} of ${total} records`)
   }
+  await syncFile(handle)
   return { bytes, records }
 }

@@ -43,9 +43,7 @@ export function statusCommand(): Command {
     .action(
       withContext<StatusOptions, []>(
         (context, _, options) => (context.output.terminal ? showOnTerminal : showStatus)(context, options),
-        {
-          atSites: (several, _, options) => showSites(several, options),
-        },
+        { atSites: (several, _, options) => showSites(several, options) },
       ),
     )
 }
@@ -69,7 +67,7 @@ async function showStatus(context: Context, options: StatusOptions): Promise<num
 
 async function showOnTerminal(context: Context, options: StatusOptions): Promise<number> {
   const output = wrapping(context.output)
-  const reading = await readSoundKeeper(context).catch((thrown: unknown) => asKeeperError(thrown))
+  const reading = await readSoundKeeper(context).catch(asKeeperError)
   output.line(headlineText(output, statusHeadline(reading)))
   printReading(output, reading, options)
   const outcome = outcomeOf(reading, options)
@@ -80,21 +78,18 @@ async function showOnTerminal(context: Context, options: StatusOptions): Promise
   return outcome.kind.exit
 }
 
-/** A terminal waits for every site, because its first line is about all of them. */
+/** On a terminal it waits for every site, because the first line sums up all sites. */
 async function showSites(several: Several, options: StatusOptions): Promise<number> {
   if (!several.output.terminal)
     return several.runAtEach((context) => showStatus(context, options), { heading: 'STATUS' })
-  // These load gRPC, which `--help` does without.
+  // These modules load gRPC, which `--help` does not need.
   const { siteOption } = await import('../sites/choosing.js')
   const { remediesOf } = await import('../sites/merging.js')
   const { exitCodeAtSite, worstOf } = await import('../sites/several.js')
   const sites = await Promise.all(
     several.choice.sites.map(async (site) => ({
       name: site.name,
-      reading: await several
-        .connect(site)
-        .then(readSoundKeeper)
-        .catch((thrown: unknown) => asKeeperError(thrown)),
+      reading: await several.connect(site).then(readSoundKeeper).catch(asKeeperError),
     })),
   )
   const output = wrapping(several.output)
@@ -130,14 +125,14 @@ function outcomeOf(reading: StatusReading | KeeperError, { check }: StatusOption
   return lacksLeader(reading) || (check && reading.problems.length > 0) ? ExitCode.failed : ExitCode.done
 }
 
-/** Asks the keepers in turn until one has a leader and no trouble. Only such a one knows the state of the cluster. */
+/** Asks the keepers in turn until one has a leader and no trouble, because only such a keeper knows the state of the cluster. */
 async function readSoundKeeper(context: Context): Promise<StatusReading> {
   const { client, namespace, connection } = context
   const hasCredentials = Boolean(connection?.token || connection?.tokenFile || connection?.tls?.cert)
   for (;;) {
     const status = await readStatus(context)
     const [listed, { members, activity }, found, processes] = await Promise.all([
-      client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
+      client.call('configs', 'List', { namespace, orOld: true }).catch(asKeeperError),
       hasLeader(status) ? readActivity(context) : { members: undefined, activity: noActivity },
       // A terminal gets the namespace with the other typed options.
       readProblems(context, status, !context.output.terminal),

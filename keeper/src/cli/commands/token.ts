@@ -64,7 +64,7 @@ async function list({ client, output }: Context): Promise<undefined> {
 
 async function revokeAtSites(several: Several, [names]: [string[]]): Promise<number> {
   const { actEverywhere } = await import('../sites/acting.js')
-  // Each site may lack another of them.
+  // Each site may lack a different one of the tokens.
   if (names.length > 1) throw invalidArgument('at several sites, revoke one token at a time')
   const [name = ''] = names
   const run = (context: Context): Promise<number> => revoke(context, [names])

@@ -60,7 +60,7 @@ async function resolveTarget(
   return isMeant ? targetOf(set, what) : undefined
 }
 
-/** A second undo of a name is deliberate, so only a bare one has a doubt after any undo. */
+/** A second undo of a name is deliberate, so an earlier undo leads to a question only if the user gave no name. */
 function doubtOf(
   { set, wentBack, afterUndo, afterRevert }: FoundUndoTarget,
   what: string,

@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto'
 
 const newSecret = (): string => randomBytes(32).toString('base64url')
 
-/** Comparing hashes takes a time that says nothing about the secret. */
+/** Secrets are compared by hash, so that the time of a comparison reveals nothing. */
 const hashOf = (secret: string): string => createHash('sha256').update(secret).digest('hex')
 
 /**
@@ -13,7 +13,7 @@ export class BrowserKeys {
   #key = ''
   readonly #tokens = new Set<string>()
 
-  /** Makes the next key. The one before ends. */
+  /** Creates a new key, which invalidates the previous one. */
   next(): string {
     const key = newSecret()
     this.#key = hashOf(key)

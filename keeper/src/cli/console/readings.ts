@@ -25,7 +25,7 @@ export class SiteReadings {
 
   /** Where the change set that `site` knows as `target` stands at every site. Rejects with E_NOT_FOUND. */
   async spread(site: string, target: string): Promise<Spread> {
-    // An answer that is on its way may be older than the change.
+    // A read that is in flight may have begun before the change.
     await Promise.race([Promise.all(this.#running.values()), sleep(limits.siteRefreshMs)])
     const readings = await this.#fresh(limits.siteAnswerMs)
     const own = readings.get(site)

@@ -33,7 +33,7 @@ interface Target {
   readonly connection: ConnectionSettings
 }
 
-/** Nothing else of the browser's request goes on, and so neither its token nor its cookies. */
+/** Only these headers are forwarded, so the site gets neither the browser's token nor its cookies. */
 const requestHeaders = ['content-type', 'content-length', 'if-none-match']
 const responseHeaders = ['content-length', 'etag', 'date', 'keeper-read-ms', 'keeper-revision', 'retry-after']
 
@@ -80,7 +80,7 @@ export class Upstream {
     this.#agent?.destroy()
   }
 
-  /** It looks again after a while, because a keeper may hang or lose its quorum. */
+  /** The target is cached only for a while, because a keeper may hang or lose its quorum. */
   #found(): Promise<Target> {
     if (this.#target && performance.now() < this.#target.untilMs) return this.#target.found
     const target = { found: this.#find(), untilMs: performance.now() + limits.siteUpstreamMs }
@@ -105,7 +105,8 @@ export class Upstream {
         signal: AbortSignal.timeout(limits.siteAnswerMs),
       })
       answer.resume()
-      // Any server can name the cluster, so only the keeper's own word or this machine's memory admits an address.
+      // Any server can claim the cluster id. So the address must be the keeper's own, or one that this machine has confirmed for the
+      // token.
       const refusal = address !== own && connection.refusalOf?.(address)
       if (answer.headers[CLUSTER_HEADER] === status.clusterId) return refusal ? Promise.reject(refusal) : target
       throw new KeeperError(

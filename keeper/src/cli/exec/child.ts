@@ -48,7 +48,7 @@ export class Child {
       child.once('close', async (code, signal) => {
         if (this.#ending?.signal) await this.#tree.signal(this.#ending.signal)
         if (this.#ending) await this.#tree.end(() => this.#isKilled)
-        else if (options.marker) await this.#tellBackground(new Tree(id, options.marker))
+        else if (options.marker) await this.#reportBackground(new Tree(id, options.marker))
         this.#code = code ?? 128 + (signal ? constants.signals[signal] : 0)
         clearTimeout(this.#escalation)
         relay?.close()
@@ -115,8 +115,11 @@ export class Child {
     return this.ended
   }
 
-  /** Says what the child has left in the background. That must not outlive a slot, so `diesWithParent` kills it. */
-  async #tellBackground(tree: Tree): Promise<void> {
+  /**
+   * Logs the processes that the child has left in the background. With `diesWithParent` it kills them, because they must not outlive a
+   * slot.
+   */
+  async #reportBackground(tree: Tree): Promise<void> {
     const { diesWithParent, log } = this.#options
     if (!(await runsOn(tree, sleep))) return
     const names = namesOf(await tree.signal('SIGCONT'))

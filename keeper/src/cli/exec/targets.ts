@@ -60,7 +60,7 @@ export async function claimTargets(targets: readonly RenderTarget[]): Promise<Ho
       await unlink(probe)
     } catch (cause) {
       for (const lock of locks) lock.close()
-      throw writeError(file, reasonOf(cause), cause)
+      throw writeError(file, cause)
     }
   }
   return locks
@@ -82,7 +82,6 @@ interface Prepared {
  * links. By default only the owner can read a file with secrets, and no mode lets every user read it.
  */
 export async function writeAll(renderings: readonly Rendering[], mode: number): Promise<void> {
-  const failed = (file: string) => (cause: unknown) => Promise.reject(writeError(file, reasonOf(cause), cause))
   const prepared: Prepared[] = []
   try {
     for (const rendering of renderings) prepared.push(await prepare(rendering, mode).catch(failed(rendering.file)))
@@ -103,9 +102,7 @@ export async function withDraft<Result>(
   // A check command may detect the format from the extension.
   const draft = `${temporaryBeside(file)}${extname(file)}`
   try {
-    await writeFile(draft, text, { flag: 'wx', mode: 0o600 }).catch((cause) =>
-      Promise.reject(writeError(file, reasonOf(cause), cause)),
-    )
+    await writeFile(draft, text, { flag: 'wx', mode: 0o600 }).catch(failed(file))
     return await use(draft)
   } finally {
     await rm(draft, { force: true })
@@ -119,7 +116,7 @@ export async function withFolder<Result>(
 ): Promise<Result> {
   const file = targets[0]?.file ?? ''
   const folder = temporaryBeside(file)
-  await mkdir(folder, 0o700).catch((cause) => Promise.reject(writeError(file, reasonOf(cause), cause)))
+  await mkdir(folder, 0o700).catch(failed(file))
   return await use(folder).finally(() => rm(folder, { recursive: true, force: true }))
 }
 
@@ -130,10 +127,10 @@ const FOR_OTHERS = 0o007
 async function prepare({ file, text, isSecret = false }: Rendering, newMode: number): Promise<Prepared> {
   const { path, old } = await resolveLinks(file)
   const usual = old ? old.mode & 0o7777 : newMode
-  // The group of a file that all may read was not chosen for a secret.
+  // A file that all may read loses its group's access too, because nobody chose that group for a secret.
   const mode = isSecret && usual & FOR_OTHERS ? usual & (newMode === defaultMode ? 0o700 : newMode & 0o770) : usual
   const temporary = temporaryBeside(path)
-  const handle = await open(temporary, 'wx', 0o600)
+  await using handle = await open(temporary, 'wx', 0o600)
   try {
     await handle.writeFile(text)
     const inPlace = old !== undefined && (!(await copyOwner(handle, old)) || old.nlink > 1)
@@ -144,8 +141,6 @@ async function prepare({ file, text, isSecret = false }: Rendering, newMode: num
   } catch (error) {
     await rm(temporary, { force: true })
     throw error
-  } finally {
-    await handle.close()
   }
 }
 
@@ -170,15 +165,11 @@ function replace(prepared: Prepared): Promise<void> {
 }
 
 async function overwrite({ path, text, mode }: Prepared): Promise<void> {
-  const handle = await open(path, constants.O_WRONLY | constants.O_NOFOLLOW)
-  try {
-    if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
-    await handle.writeFile(text)
-    await handle.truncate(Buffer.byteLength(text))
-    await syncFile(handle)
-  } finally {
-    await handle.close()
-  }
+  await using handle = await open(path, constants.O_WRONLY | constants.O_NOFOLLOW)
+  if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
+  await handle.writeFile(text)
+  await handle.truncate(Buffer.byteLength(text))
+  await syncFile(handle)
 }
 
 /** Linux's limit on nested symlinks. */
@@ -230,8 +221,12 @@ function isRunning(pid: number): boolean {
   }
 }
 
-const writeError = (file: string, why: string, cause?: unknown): KeeperError =>
-  new KeeperError('E_RENDER_TARGET', `cannot write ${file}: ${why}`, { file }, { cause })
+function writeError(file: string, cause: unknown): KeeperError {
+  const { code = '', message } = cause as NodeJS.ErrnoException
+  return new KeeperError('E_RENDER_TARGET', `cannot write ${file}: ${reasons[code] ?? message}`, { file }, { cause })
+}
+
+const failed = (file: string) => (cause: unknown) => Promise.reject(writeError(file, cause))
 
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'its folder does not exist',
@@ -240,9 +235,4 @@ const reasons: Readonly<Record<string, string>> = {
   EPERM: 'no permission to write in its folder',
   EROFS: 'its folder is on a read-only file system',
   ENOSPC: 'the disk is full',
-}
-
-function reasonOf(thrown: unknown): string {
-  const { code, message } = thrown as NodeJS.ErrnoException
-  return reasons[code ?? ''] ?? message
 }

@@ -1,4 +1,4 @@
-/** What `keeper edit` and `keeper scale` share: the site whose overlay takes the change, and the way into git. */
+/** What `keeper edit` and `keeper scale` share: which site's overlay takes the change, and the advice on what to commit. */
 
 import { shellWord } from '../../base/safe-text.js'
 import { changedLines } from '../../compiler/diff/hunks.js'

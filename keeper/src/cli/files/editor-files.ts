@@ -14,7 +14,7 @@ import { accessSchema } from '../../compiler/source/access-file.js'
 import { bridgeSchema } from '../../compiler/source/bridge-file.js'
 import { roleSchema } from '../../compiler/source/role-files.js'
 import { settingsSchema } from '../../compiler/source/settings-schema.js'
-import { isObject } from '../../compiler/text/json.js'
+import { isObject, type Json } from '../../compiler/text/json.js'
 import { sourceText } from '../../compiler/text/text.js'
 import { forEditors } from '../../compiler/typegen/editor-schema.js'
 import type { SourceTree } from '../../compiler/types.js'
@@ -138,8 +138,8 @@ const options = { formattingOptions: { insertSpaces: true, tabSize: 2 } }
  */
 export function mergeSettings(text: string, base: string, associations: readonly Association[]): string | undefined {
   const errors: ParseError[] = []
-  const settings: unknown = parse(text, errors, { allowTrailingComma: true, allowEmptyContent: true })
-  if (errors.length > 0 || (settings !== undefined && !isRecord(settings))) return undefined
+  const settings: Json | undefined = parse(text, errors, { allowTrailingComma: true, allowEmptyContent: true })
+  if (errors.length > 0 || (settings !== undefined && !isObject(settings))) return undefined
   const own = (url: unknown) => typeof url === 'string' && url.replace(/^\.?\//, '').startsWith(`${base}/`)
   const { 'json.schemas': jsonSchemas, 'yaml.schemas': yamlSchemas } = settings ?? {}
   const json = [
@@ -147,7 +147,7 @@ export function mergeSettings(text: string, base: string, associations: readonly
     ...associations.map((one) => ({ fileMatch: patterns(one, ['json', 'jsonc'], '/'), url: `./${one.url}` })),
   ]
   const yaml = Object.fromEntries([
-    ...Object.entries(isRecord(yamlSchemas) ? yamlSchemas : {}).filter(([url]) => !own(url)),
+    ...Object.entries(isObject(yamlSchemas) ? yamlSchemas : {}).filter(([url]) => !own(url)),
     ...associations.map((one) => [`./${one.url}`, patterns(one, ['yaml', 'yml'], '')]),
   ])
   const whole = settings === undefined ? '{}\n' : text
@@ -156,9 +156,6 @@ export function mergeSettings(text: string, base: string, associations: readonly
     ['yaml.schemas', yaml],
   ].reduce((now, [key, value]) => applyEdits(now, modify(now, [key as string], value, options)), whole)
 }
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The globs of an association. Glob metacharacters in the path are replaced by `?`, which matches any character. */
 const patterns = ({ stem, isPattern }: Association, extensions: readonly string[], start: string): string[] => {

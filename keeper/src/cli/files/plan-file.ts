@@ -6,6 +6,7 @@
 import { createHash } from 'node:crypto'
 import { open, rename, rm, stat } from 'node:fs/promises'
 import type { ApplyHeader } from '@keeper/proto'
+import { attempt } from '../../base/attempt.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
@@ -80,12 +81,8 @@ export async function readPlanFile(path: string): Promise<PlanFile> {
 }
 
 function parsed(path: string, line: string): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse(line)
-    if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
-  } catch {
-    // The error is thrown below.
-  }
+  const value: unknown = attempt(() => JSON.parse(line))
+  if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
   throw noPlan(path, 'it is not a plan: `keeper plan DIR --out FILE` makes one')
 }
 

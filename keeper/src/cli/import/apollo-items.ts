@@ -1,5 +1,6 @@
 /** The files in an export of Apollo 2.0 and later: a JSON array of items for each namespace. */
 
+import { attempt } from '../../base/attempt.js'
 import { parseConfig } from '../../compiler/formats/parse.js'
 import { printValue } from '../../compiler/formats/print.js'
 import type { JsonObject } from '../../compiler/text/json.js'
@@ -66,12 +67,10 @@ function itemsOf(text: string): readonly ApolloItem[] | undefined {
   const isItem = (one: ApolloItem): boolean =>
     ('key' in one || 'lineNum' in one) &&
     [one.key, one.value, one.comment].every((part) => typeof (part ?? '') === 'string')
-  try {
+  return attempt(() => {
     const all: unknown = JSON.parse(text)
     return Array.isArray(all) && all.every(isItem) ? all : undefined
-  } catch {
-    return undefined
-  }
+  })
 }
 
 /** An item without a key is a comment or an empty line. */

@@ -123,7 +123,7 @@ export class ConfigWriter {
 
   #noteGuesses(path: readonly string[], content: Content, declared: string): void {
     if (content.kind === 'plain' && typeof content.value !== 'string') this.notes.add('guessedTypes')
-    // A text that parses as JSON is hardly meant as anything else.
+    // A guess of JSON gets no note, because a text that parses as JSON is almost surely meant as JSON.
     if (content.kind === 'file' && declared === '' && content.extension !== 'json')
       this.notes.add('guessedFormat', path.join('/'))
     const profile = path.findIndex((segment) => /^[\w.-]+,[\w.-]+$/.test(segment))

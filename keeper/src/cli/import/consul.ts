@@ -1,4 +1,5 @@
 import { stat } from 'node:fs/promises'
+import { attempt } from '../../base/attempt.js'
 import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readInput } from '../../base/read-input.js'
@@ -16,7 +17,7 @@ interface Exported {
   readonly namespace?: string
 }
 
-/** A key of an export or of a server. Only a server tells its session. */
+/** A key from an export or from a server. Only a server reports the session that holds a key. */
 interface Pair extends Exported {
   readonly session?: string | undefined
 }
@@ -60,13 +61,9 @@ async function* exported(file: string, size: number): AsyncIterable<ImportEntry>
 }
 
 function parseExport(file: string, text: string): Exported[] {
-  try {
-    const all: unknown = JSON.parse(text)
-    const isEntry = (one: unknown) => typeof (one as Exported | null)?.key === 'string'
-    if (Array.isArray(all) && all.every(isEntry)) return all as Exported[]
-  } catch {
-    // the error is thrown below
-  }
+  const all: unknown = attempt(() => JSON.parse(text))
+  const isEntry = (one: unknown) => typeof (one as Exported | null)?.key === 'string'
+  if (Array.isArray(all) && all.every(isEntry)) return all as Exported[]
   throw new KeeperError('E_INVALID_ARGUMENT', `${file} is not an export of \`consul kv export\``, { file })
 }
 

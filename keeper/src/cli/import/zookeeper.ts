@@ -70,16 +70,15 @@ const read = (client: ZooKeeperReader, path: readonly string[]): Promise<Node | 
     (error) => skipped(path, error),
   )
 
-const skipped = (path: readonly string[], error: unknown): Skipped => ({
-  path: absolute(path),
-  reason: reasonOf(error),
-})
+/** Explains why one node is skipped. Rethrows the errors that must end the import. */
+function skipped(path: readonly string[], error: unknown): Skipped {
+  if (!(error instanceof NodeError)) throw error
+  return { path: absolute(path), reason: reasons[error.code] ?? error.message }
+}
 
 const absolute = (path: readonly string[]): string => `/${path.join('/')}`
 
-/** The reason for skipping one node. Rethrows errors that must end the import. */
-function reasonOf(error: unknown): string {
-  if (!(error instanceof NodeError)) throw error
-  if (error.code === Code.noAuth) return 'no permission to read it: set ZOOKEEPER_AUTH to USER:PASSWORD'
-  return error.code === Code.noNode ? 'there is no such node' : error.message
+const reasons: Readonly<Record<number, string>> = {
+  [Code.noAuth]: 'no permission to read it: set ZOOKEEPER_AUTH to USER:PASSWORD',
+  [Code.noNode]: 'there is no such node',
 }

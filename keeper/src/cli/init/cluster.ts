@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { resolve } from 'node:path'
 import { parse as parseYaml } from 'yaml'
+import { attempt } from '../../base/attempt.js'
 import { invalidArgument } from '../../base/errors.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey } from '../../base/sealing.js'
@@ -35,9 +36,9 @@ export interface WrittenCluster {
   readonly missingLines: readonly string[]
   /** The access file got lines, so the user must publish it. */
   readonly hasNewAccess: boolean
-  /** The label `site` that the hosts from before lack. */
+  /** The label `site`, if the existing hosts lack it. */
   readonly newSite?: string | undefined
-  /** The keepers from before whose keeper.yaml lacks the port for ZooKeeper's clients. */
+  /** The existing keepers whose keeper.yaml lacks the port for ZooKeeper's clients. */
   readonly lackingPort?: readonly InitHost[]
 }
 
@@ -183,7 +184,7 @@ function withLines(
   folder: string,
   lines: readonly string[],
 ): Omit<WrittenCluster, 'hosts'> & { readonly accessFile: Files } {
-  const text = lines.length > 0 ? appended(folder, lines) : undefined
+  const text = lines.length > 0 ? attempt(() => appended(folder, lines)) : undefined
   if (text === undefined) return { accessFile: {}, missingLines: lines, hasNewAccess: false }
   return { accessFile: { [ACCESS_FILE]: text }, missingLines: [], hasNewAccess: true }
 }
@@ -208,15 +209,10 @@ const backupCertificate = async ({ clients, days }: Cluster, host: InitHost): Pr
     await clients.sign({ name: backupName(host), addresses: [], usages: ['clientAuth'] }, days),
   )
 
-/** The access file with `lines` appended; undefined if the file is missing, or the result is not a YAML list. */
+/** The access file with `lines` appended; undefined if that is not a YAML list. Throws if it is missing or invalid. */
 function appended(folder: string, lines: readonly string[]): string | undefined {
-  try {
-    const before = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n')
-    const text = before + lines.join('')
-    return Array.isArray(parseYaml(text)) ? text : undefined
-  } catch {
-    return undefined
-  }
+  const text = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n') + lines.join('')
+  return Array.isArray(parseYaml(text)) ? text : undefined
 }
 
 const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem`]: cert, [`${path}.key`]: key })

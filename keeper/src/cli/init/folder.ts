@@ -10,11 +10,11 @@ export type Files = Record<string, string>
 const modeOf = (path: string): number => (path.endsWith('.key') ? 0o600 : path.endsWith('.sh') ? 0o755 : 0o644)
 
 export const exists = (folder: string, path: string): boolean =>
-  attempt(`read ${folder}`, () => lstatSync(join(folder, path), { throwIfNoEntry: false })) !== undefined
+  orCannot(`read ${folder}`, () => lstatSync(join(folder, path), { throwIfNoEntry: false })) !== undefined
 
 /** Throws E_INVALID_ARGUMENT. */
 export const readFile = (folder: string, path: string): string =>
-  attempt(`read ${join(folder, path)}`, () => readCredentialFile(join(folder, path)).toString())
+  orCannot(`read ${join(folder, path)}`, () => readCredentialFile(join(folder, path)).toString())
 
 /**
  * Writes all files under temporary names, then renames them, so that a full disk changes nothing. Only the owner can
@@ -27,7 +27,7 @@ export function writeFiles(folder: string, created: Files, replaced: Files = {})
   const files = Object.entries({ ...created, ...replaced }).map(([path, text]) => [join(folder, path), text] as const)
   const ending = `.${randomBytes(4).toString('hex')}`
   const drafts: string[] = []
-  attempt(`write to ${folder}`, () => {
+  orCannot(`write to ${folder}`, () => {
     try {
       for (const [path, text] of files) {
         mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
@@ -41,7 +41,7 @@ export function writeFiles(folder: string, created: Files, replaced: Files = {})
   })
 }
 
-function attempt<T>(what: string, act: () => T): T {
+function orCannot<T>(what: string, act: () => T): T {
   try {
     return act()
   } catch (cause) {

@@ -1,4 +1,4 @@
-/** The text of `install.sh`. It unpacks and copies; `cli/install/` of the unpacked version restarts and judges. */
+/** The text of `install.sh`. The script unpacks and copies. `cli/install/` of the unpacked version restarts the units and checks them. */
 
 import { limits } from '../../base/limits.js'
 import { versionNumber } from '../../base/version.js'
@@ -80,7 +80,7 @@ add_version() {
   mv "$draft/$top" "$folder"
 }`
 
-/** All files are written before the first is renamed, so that a full disk parts no key from its certificate. */
+/** All files are written before the first is renamed, so that a full disk cannot leave a new key with an old certificate. */
 const copying = `add_user() { id -u "$1" >/dev/null 2>&1 || useradd --system --user-group --shell /usr/sbin/nologin "$1"; }
 # put OWNER MODE FILE FOLDER
 put() {

@@ -14,7 +14,7 @@ export interface ApplyOptions extends WaitOptions, GuardOptions, DirectoryOption
   onlyRevert?: boolean
 }
 
-/** Scripts of 0.14.0 pass it. It asks for the default. */
+/** Scripts for 0.14.0 pass this option. It has no effect, because its behaviour is the default. */
 export const releaseCorrectedOption = (): Option => new Option('--release-corrected').hideHelp()
 
 /** The fields of the header that a saved plan does not have. Throws E_INVALID_ARGUMENT. */

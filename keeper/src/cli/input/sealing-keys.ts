@@ -19,19 +19,15 @@ export async function loadSealingKeys(
 
 /** The text of a file that only its owner can read. Throws E_SECRET_KEY. */
 async function readPrivate(file: string): Promise<string> {
-  const handle = await open(file, 'r').catch((cause: Error) => {
+  await using handle = await open(file, 'r').catch((cause: Error) => {
     throw new KeeperError('E_SECRET_KEY', `cannot read the key file: ${cause.message}`, { file }, { cause })
   })
-  try {
-    const stats = await handle.stat()
-    if (!stats.isFile() || stats.size > limits.secretKeyFileBytesMax)
-      throw new KeeperError('E_SECRET_KEY', `${file} is not a key file`, { file })
-    if ((stats.mode & 0o077) !== 0 && platform.hasFileModes)
-      throw new KeeperError('E_SECRET_KEY', `${file} can be read by others: chmod 600 ${file}`, { file })
-    return await handle.readFile('utf8')
-  } finally {
-    await handle.close()
-  }
+  const stats = await handle.stat()
+  if (!stats.isFile() || stats.size > limits.secretKeyFileBytesMax)
+    throw new KeeperError('E_SECRET_KEY', `${file} is not a key file`, { file })
+  if ((stats.mode & 0o077) !== 0 && platform.hasFileModes)
+    throw new KeeperError('E_SECRET_KEY', `${file} can be read by others: chmod 600 ${file}`, { file })
+  return await handle.readFile('utf8')
 }
 
 /** Adds a new key at the top of `file`, and creates the file if it is missing. Returns the id of the new key. */

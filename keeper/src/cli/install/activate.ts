@@ -1,4 +1,4 @@
-/** Makes a version the one that a host runs: checks, links, restarts, waits for evidence, and goes back on a failure. */
+/** Switches a host to a version: checks, links, restarts and waits for readiness. After a failure it returns to the old version. */
 
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { conditionOf, type Readiness, untilReady } from './evidence.js'
@@ -58,7 +58,7 @@ export async function activate(
 
   await writeUnfinished({ command, isBack, from, served })
   await writeLinks(links)
-  /** The units that run the new version, or try to. The interrupted install has restarted the first of them. */
+  /** The units that run the new version, or try to. At first these are the units that an interrupted install has restarted. */
   const switched = new Set(services.filter((service) => resumed && !restarts.some((one) => one.service === service)))
   try {
     // An agent can need the keeper of its own host, so all that is down starts before the first wait.
@@ -66,7 +66,7 @@ export async function activate(
     for (const { unit } of services) await order('start', unit)
     for (const [at, service] of services.entries()) {
       const restart = restarts.find((one) => one.service === service)
-      // The wait before this one took time.
+      // Check again, because the wait for the previous unit took time.
       if (restart && at > 0) await check(restart)
       if (restart && restart.before !== 'down') await switchOver(service)
       await untilReady(service, operator, { version, mayWait: !served.includes(service.unit) }).catch(
@@ -103,8 +103,8 @@ async function restartUnit(service: InstalledService, version: string, { tell }:
 }
 
 /**
- * Tries the old version, and says how that ended. The try is safe, because a keeper refuses data that is too new for
- * it. If the old version fails too, the new one returns, since only it is sure to read the data.
+ * Returns to the old version, and describes the outcome. That is safe, because a keeper refuses data that is too new for it. If the
+ * old version fails too, the new one is linked again, because only it can surely read the data.
  */
 async function goBack(
   old: Links,

@@ -56,7 +56,7 @@ export async function agentService(): Promise<InstalledService> {
     hasAnswered ||= answer !== undefined
     if (answer?.isConnected) return withProcesses('is connected')
     const obstacle = await obstacleNow()
-    // An agent that has answered has accepted its options and its folder.
+    // An agent that has answered once has valid options and a usable folder.
     if (obstacle) return hasAnswered ? obstacle : { ...obstacle, ...SILENT }
     return answer ? { state: 'unready', text: 'has no orders from the keepers' } : SILENT
   }

@@ -7,6 +7,7 @@ import { isAbsolute, join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parse as parseYaml } from 'yaml'
 import { type HostPort, hostPortOf, isAnyAddress, parseHostPort } from '../../base/address.js'
+import { attempt } from '../../base/attempt.js'
 import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -106,7 +107,7 @@ function fail(message: string): never {
   throw new KeeperError('E_INSTALL', message)
 }
 
-/** A relative path begins at the unit's own folder, so it passes. */
+/** A relative path is not checked, because it begins at the unit's working directory. */
 const isMissing = (path: string): boolean => isAbsolute(path) && !existsSync(path)
 
 function readOptions(file: string): Record<string, string | number | boolean | undefined> {
@@ -117,15 +118,9 @@ function readOptions(file: string): Record<string, string | number | boolean | u
   }
 }
 
-/** Whether the data folder still waits for the first meeting of all founders. */
-function isForming(dataDir: string): boolean {
-  try {
-    return 'forming' in decodeSide(readFileSync(join(dataDir, 'member.json')))
-  } catch {
-    // The keeper has not written the file yet, or reports its damage itself.
-    return false
-  }
-}
+/** True while the keeper waits for all founders to meet. False if its file is missing, or damaged, which the keeper reports itself. */
+const isForming = (dataDir: string): boolean =>
+  attempt(() => 'forming' in decodeSide(readFileSync(join(dataDir, 'member.json')))) ?? false
 
 /** The address at which this host reaches a port of its own. Each keeper's certificate has 127.0.0.1. */
 function reachable(listen: string): string {

@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 export interface ServiceState {
   /** `waits`: it runs, and lacks only what other hosts or the operator must still provide. */
   readonly state: 'ready' | 'waits' | 'unready'
-  /** It goes on from the name of the unit: "is ready". */
+  /** Follows the name of the unit in a sentence: "is ready". */
   readonly text: string
   /** The keepers refuse it, so its exits say nothing about this host. */
   readonly isRefused?: boolean
@@ -22,7 +22,7 @@ export interface InstalledService {
   requireSafeRestart(): Promise<void>
   /** Notes what must outlive the restart, for `observe`. */
   beforeRestart(): Promise<void>
-  /** Gives back what the checks took. Never rejects. */
+  /** Releases the lock and the token that the checks took. Never rejects. */
   close(): Promise<void>
 }
 
@@ -38,10 +38,10 @@ export const interrupted = (): KeeperError => new KeeperError('E_INTERRUPTED', '
 export const refusalOfOldKeepers = ({ code, message }: KeeperError): KeeperError | undefined =>
   code === 'E_UNSUPPORTED' ? new KeeperError('E_INSTALL', `nothing is restarted: ${message}`) : undefined
 
-/** One look at what is awaited: the result, or the reason why there is none yet. */
+/** The outcome of one poll: the result, or the reason why there is none yet. */
 export type Poll<Result> = { readonly result: Result } | { readonly pending: string }
 
-/** Looks until there is a result, with lines of progress. After `waitMs` it throws what `failure` makes of the last reason. */
+/** Polls until there is a result, and prints the progress. After `waitMs` it throws the `failure` for the last reason. */
 export async function waitFor<Result>(
   { tell, signal }: Operator,
   waitMs: number,
@@ -49,16 +49,16 @@ export async function waitFor<Result>(
   failure: (pending: string) => KeeperError,
 ): Promise<Result> {
   const startMs = performance.now()
-  let told = { pending: '', atMs: startMs }
+  let printed = { pending: '', atMs: startMs }
   for (;;) {
     if (signal.aborted) throw interrupted()
     const found = await look()
     if ('result' in found) return found.result
     const nowMs = performance.now()
     if (nowMs - startMs >= waitMs) throw failure(found.pending)
-    if (found.pending !== told.pending || nowMs - told.atMs >= limits.installProgressMs) {
+    if (found.pending !== printed.pending || nowMs - printed.atMs >= limits.installProgressMs) {
       tell(`waiting (${Math.round((nowMs - startMs) / 1000)} of ${waitMs / 1000} s): ${found.pending}`)
-      told = { pending: found.pending, atMs: nowMs }
+      printed = { pending: found.pending, atMs: nowMs }
     }
     await sleep(limits.installPollMs)
   }

@@ -1,4 +1,4 @@
-/** The questions and orders that the installer has for systemd. */
+/** The installer's calls to systemd. */
 
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'

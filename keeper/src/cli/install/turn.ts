@@ -1,4 +1,4 @@
-/** A host's turn to restart its keeper. The cluster gives it to one host at a time, and only while it can spare one. */
+/** The lock that lets a host restart its keeper. One host holds it at a time, and restarts only if the other keepers keep a quorum. */
 
 import { existsSync, rmSync } from 'node:fs'
 import type { TlsFiles } from '@keeper/proto'
@@ -19,7 +19,7 @@ export interface LocalKeeper {
   readonly tls: TlsFiles | undefined
 }
 
-/** A key of the users' store, because keepers of every release with an install.sh can lock that. */
+/** The lock is a key in the user keyspace, because every release with an install.sh supports that. */
 const KEY = Buffer.from('_keeper/install/turn')
 const RENEWALS_PER_TTL = 4
 
@@ -29,7 +29,7 @@ const refusal = (why: string): KeeperError =>
 export class Turn {
   readonly #keeper: LocalKeeper
   readonly #operator: Operator
-  /** As that of `keeper access init`, so the check needs no line in the access file. It exists only in this process. */
+  /** An admin token like that of `keeper access init`, so the check needs no line in the access file. Only this process knows it. */
   readonly #token = newToken()
   readonly #client: KeeperClient
   #hasToken = false

@@ -7,7 +7,7 @@ import type { Links } from './versions.js'
 /** Later releases read it, so its keys must not change. */
 export interface UnfinishedUpgrade {
   readonly command: string
-  /** True for `--back`. The links alone would send its repeat in the other direction. */
+  /** True for `--back`. Without this flag, a repeated `--back` would follow the swapped links to the newer version. */
   readonly isBack: boolean
   /** The links before the install. */
   readonly from: Links

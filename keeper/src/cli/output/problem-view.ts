@@ -11,7 +11,7 @@ import { FAILURE, type Problem, type Suspect } from '../../model/records/problem
 import { ago, type Output, paint, unbroken } from './output.js'
 import { cut } from './path-change.js'
 
-/** The command that shows what a cut list leaves out. Piped, it keeps its released form. */
+/** The command that shows the whole list. In a pipe it has no further options, because scripts read that form. */
 export const statusOfAll = (output: Output): string =>
   unbroken(output, `keeper status --all${output.terminal ? output.siteOption : ''}`)
 

@@ -205,3 +205,12 @@ export const fencedIn = ({ rows }: LedgerView__Output): number =>
  */
 export const isUnconfirmed = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
   standing === 'not yet' && stateWord(state) === 'received'
+
+export const deliveryAdvice = ({ written, signalled }: Record<'written' | 'signalled', number>): string[] => [
+  ...(written > 0
+    ? ['written: nothing shows that the program has read the file. Set deploy.verify, or --verify of keeper exec']
+    : []),
+  ...(signalled > 0
+    ? ['signalled: nothing shows that the program took the file. Set deploy.verify, or --verify of keeper exec']
+    : []),
+]

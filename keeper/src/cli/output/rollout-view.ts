@@ -78,7 +78,7 @@ const repairs = new Map([
   ['needs-restart', 'restart the process'],
 ])
 
-function waysOut(
+function remedyLine(
   output: Output,
   { role, revision }: Pick<RolloutView__Output, 'role' | 'revision'>,
   verdict: ChangeVerdict__Output | null,
@@ -117,7 +117,10 @@ function wellLines(verdict: ChangeVerdict__Output | null): string[] {
   return [`  well: ${changedWell} of ${changed} with the change${without}${idle}${sick}`]
 }
 
-/** On a terminal, updates one line. A log gets a line for each step and each doubt. Both get the ways out of a halt. */
+/**
+ * On a terminal, updates one line. A log gets a line for each step, and when the rollout is blocked. After a halt, both get the
+ * commands to continue or undo.
+ */
 export function showRollouts(
   output: Output,
   views: readonly RolloutView__Output[],
@@ -138,7 +141,7 @@ export function showRollouts(
 export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
   rolloutLine(output, view),
   ...(view.state === 'paused' || isHalted(view.verdict)
-    ? [waysOut(output, view, view.state === 'paused' ? null : view.verdict)]
+    ? [remedyLine(output, view, view.state === 'paused' ? null : view.verdict)]
     : []),
   ...(view.profiles?.name ? profileLines(output, view) : []),
   ...(view.undone.length > 0 ? [`  ${paint(output, 'red', 'undone meanwhile')}: ${briefList(view.undone)}`] : []),

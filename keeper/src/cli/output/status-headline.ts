@@ -81,7 +81,7 @@ function noProblems(readings: readonly StatusReading[]): string {
   return `no problems${scope}${namespace ? ` in namespace ${namespace}` : ''}`
 }
 
-/** A fault of the keepers shows in their answers some seconds before its problem opens. */
+/** The keepers' answers show a fault some seconds before it is listed as a problem. */
 function keeperNotice({ status, members }: StatusReading): string | undefined {
   const { memberName, leader, trouble, alarms, condition } = status
   if (leader === '') return `keeper ${memberName} knows no leader`
@@ -100,7 +100,7 @@ function isWell({ status, placement }: ProcessEntry__Output): boolean {
   return status.level === 'fine' || (status.level === 'idle' && hasNoWork)
 }
 
-/** A process that starts or fails has no problem yet, and a stopped one gets none. */
+/** Names the processes that are not well but have no problem listed, such as a starting or a stopped one. */
 function processNotice({ processes }: StatusReading): string | undefined {
   if (!processes) return 'the state of the processes is unknown'
   const conditions = groupBy(

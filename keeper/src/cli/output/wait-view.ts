@@ -5,9 +5,8 @@ import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
 import { headline } from '../../model/wait-summary.js'
 import { counted } from './counted.js'
-import { deliveryAdvice } from './delivery.js'
 import { type Output, paint } from './output.js'
-import { isUnconfirmed } from './published.js'
+import { deliveryAdvice, isUnconfirmed } from './published.js'
 import { troubledLine } from './rollout-view.js'
 
 /** What the wait is for at the moment. */
@@ -48,7 +47,7 @@ const isBroken = (state: string): boolean => ['unhealthy', 'unmet', 'no-metric']
 
 const USUAL_PERCENT = 90
 
-/** Names the goal that the applied processes reach by themselves. */
+/** Suggests a share for `--wait` that the processes with the change already reach. */
 export function shareAdvice({
   applied,
   processes,

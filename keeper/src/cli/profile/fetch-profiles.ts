@@ -65,7 +65,7 @@ export async function takeProfiles(
     if (answer.processes === 0) break
     // `longPause` marks a process that was not profiled, because that would have paused it for too long.
     const large = answer.profiles.find(({ longPause }) => longPause)
-    // Without a terminal the question fails the command, which must not lose the profiles of the others.
+    // Without a terminal the question would fail the command. So it is asked then only if no other process gave a profile.
     const asks = process.stdin.isTTY || answer.profiles.every(({ error }) => error !== '')
     if (large && !allowLongPause && asks && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
       return await takeProfiles(context, query, seconds, true)

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { constants, setPriority } from 'node:os'
 import { resolve } from 'node:path'
+import { attempt } from '../../base/attempt.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { threadFile } from '../../base/thread-file.js'
@@ -49,8 +50,9 @@ export class BesideKeeper {
       // A child of the module may keep the pipe open.
       child.once('exit', () => setTimeout(() => stream.destroy(), limits.runPauseFirstMs).unref())
     }
-    // A busy module must not starve the keeper of CPU.
-    if (child.pid !== undefined) lowerPriority(child.pid)
+    // A busy module must not starve the keeper of CPU. This fails if the module has ended, or the system has no priorities.
+    const { pid } = child
+    if (pid !== undefined) attempt(() => setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL))
     this.#watch(child)
     child.once('error', (err) => logger.warn({ err, file }, `${file} cannot be started`))
     child.once('close', (code, signal) => {
@@ -104,13 +106,5 @@ export class BesideKeeper {
       KEEPER_INSTANCE: name,
       KEEPER_ENDPOINTS: env.KEEPER_ENDPOINTS || endpoint,
     }
-  }
-}
-
-function lowerPriority(pid: number): void {
-  try {
-    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL)
-  } catch {
-    // The process has already ended, or the system has no priorities.
   }
 }

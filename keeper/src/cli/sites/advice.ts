@@ -17,7 +17,7 @@ export function withCommands(several: Several, lacks: readonly Lack[], all: read
     token: (name) => ['token', 'revoke', name],
   }
   return lacks.map(({ kind, name, sites }) => {
-    // With the other sites in its waves, a publish gets their id, by which the next comparison knows it.
+    // A publish goes to all sites, so that it gets the id that the other sites have. The next comparison recognises it by that id.
     const where = several.nameOf(kind === 'source' ? all.map(({ site }) => site) : sites)
     const command = `keeper ${words[kind](name).map(shellWord).join(' ')} --site ${where}${several.output.siteOption}`
     return { kind, name, sites, command }

@@ -1,4 +1,4 @@
-/** Reads `--site`, and hands a site on to advised commands and to programs. */
+/** Reads `--site`, and passes the site on to advised commands and to child programs. */
 
 import type { Command } from 'commander'
 import { invalidArgument } from '../../base/errors.js'

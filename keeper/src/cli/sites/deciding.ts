@@ -8,7 +8,7 @@ import type { Several, SiteContext } from './several.js'
 interface Decision {
   /** Decides where the change is parked. Returns the exit code. */
   decide(context: SiteContext, id: string): Promise<number>
-  /** The request for a site that the change has not reached. Without it, such a site needs nothing. */
+  /** Builds the request for a site that the change has not reached yet. If absent, such a site gets no request. */
   ahead?(context: SiteContext, id: string): Promise<VerdictRequest>
 }
 

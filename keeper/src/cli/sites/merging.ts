@@ -34,7 +34,7 @@ export class Merger {
   readonly #output: Output
   readonly #layout: Layout
   readonly #nameOf: (sites: readonly string[]) => string
-  /** Of the column SITE. It never shrinks, so that later lines stand below the earlier ones. */
+  /** The width of the column SITE. It never shrinks, so that later lines align with earlier ones. */
   #width: number
   #hasHeading = false
 
@@ -126,7 +126,7 @@ export class Merger {
   }
 }
 
-/** All headings of some tables. One that only some have stands behind the heading that it follows there. */
+/** The headings of all tables. A heading that only some tables have keeps its place after its left neighbour. */
 function unionOf(heads: readonly (readonly string[])[]): string[] {
   const union: string[] = []
   for (const head of heads)

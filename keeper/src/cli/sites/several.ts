@@ -30,7 +30,7 @@ export class Several extends Sites {
     this.output = around.output
   }
 
-  /** The same command at fewer sites. Its connections close with these. */
+  /** The same command at fewer sites. Closing this object also closes the connections of the result. */
   among(sites: readonly Site[]): Several {
     return new Several({ ...this.choice, sites }, this, this)
   }

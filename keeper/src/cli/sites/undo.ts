@@ -93,8 +93,8 @@ const stateTexts = {
 } as const
 
 /**
- * The newest change among the sites' own answers. A site that never got it has named an older one, which must stay.
- * Undefined if no site has one.
+ * The newest of the changes that the sites have found. A site that never got it has found an older change, which must stay. Undefined
+ * if no site has found one.
  */
 async function newestChange(
   several: Several,
@@ -122,7 +122,7 @@ async function newestChange(
   return (await confirmUndo(several.output, change, doubt, options)) ? newest : 'declined'
 }
 
-/** A script that undoes a second time, or after a take-back, means the change that has gone back. */
+/** Stops a script that undoes twice, or after an automatic take-back, because it means the change that is already undone. */
 function doubtOf(
   newest: ChangeSet,
   answers: readonly Found[],

@@ -1,8 +1,9 @@
-/** The waves of one command: those of the file, with `--site`, `--skip` and `--watch`. */
+/** Plans the waves of one command from the file of sites, `--site`, `--skip` and `--watch`. */
 
 import { invalidArgument, type KeeperError } from '../../base/errors.js'
 import { type SiteChoice, sitesNamed } from '../../client/sites/choice.js'
-import { WATCH_FORM, type WavePlan, watchOf } from '../../client/sites/file.js'
+import { type SitesFile, unknownSite, WATCH_FORM, type WavePlan, watchOf } from '../../client/sites/file.js'
+import type { SourceTree } from '../../compiler/types.js'
 import type { WaveOptions } from '../input/waves.js'
 
 export const noWaitError = (): KeeperError =>
@@ -18,3 +19,12 @@ export function wavePlanOf({ file, sites }: SiteChoice, options: WaveOptions): W
   const waves = file.waves.map((wave) => wave.flatMap((name) => taken.filter((site) => site.name === name)))
   return { waves, taken, skipped, watchMs }
 }
+
+/** Warns of each overlay for a site that the file of sites lacks, because a misspelt one would change nothing. */
+export const strayOverlays = ({ files }: SourceTree, { sites }: SitesFile): string[] =>
+  files.flatMap(({ path }) => {
+    const [, stem] = /@site=([^/]+)$/.exec(path) ?? []
+    const name = stem?.replace(/\.[^.]*$/, '')
+    const isStray = name !== undefined && !sites.some((site) => site.name === name || site.name === stem)
+    return isStray ? `warning · ${path} changes no site: ${unknownSite(name, sites)}` : []
+  })

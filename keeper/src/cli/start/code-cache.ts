@@ -1,12 +1,13 @@
 /**
- * The files in which V8's compiled code waits for the next run. They lie beside the bundle. Where that folder is
- * read-only or another user's, they lie in the user's cache folder. Without either, each run compiles what it needs.
+ * Stores V8's compiled code for the next run, beside the bundle. If that folder is read-only or another user's, it uses the user's
+ * cache folder. Without either, each run compiles what it needs.
  */
 
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { attempt, isOwn, removeOldFiles, userCacheFolder } from './user-cache.js'
+import { attempt } from '../../base/attempt.js'
+import { isOwn, removeOldFiles, userCacheFolder } from './user-cache.js'
 
 /** A file starts with the CRC-32 of its code, because V8 would run damaged code. */
 const CHECKSUM_BYTES = 4

@@ -11,7 +11,7 @@ import { tuneHeap } from './heap.js'
 /** A command that goes on, such as `serve`, has run its start-up code after this time. */
 const STARTED_AFTER_MS = 5_000
 
-/** It has a bundle of its own, because few starts need it. */
+/** This module has a bundle of its own, because few starts need it. */
 const loadRelaunch = (): typeof import('./relaunch.js') =>
   createRequire(import.meta.url)(join(bundleFolder, 'relaunch.cjs'))
 

@@ -1,8 +1,9 @@
-/** The folder in which the command keeps what it can make again. */
+/** The user's cache folder. A cache is optional, so every error of the file system is ignored. */
 
 import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
+import { attempt } from '../../base/attempt.js'
 
 /** An older file is removed when another is written, so that those of earlier versions do not pile up. */
 const KEEP_MS = 30 * 24 * 3_600_000
@@ -29,15 +30,6 @@ export function removeOldFiles(folder: string, filesMax = Number.POSITIVE_INFINI
     .sort((a, b) => a.ageMs - b.ageMs)
   for (const [rank, { file, ageMs }] of files.entries())
     if (rank >= filesMax || ageMs > KEEP_MS) attempt(() => rmSync(file))
-}
-
-/** A cache is only a help, so each failure of the file system means that there is none. */
-export function attempt<Result>(work: () => Result): Result | undefined {
-  try {
-    return work()
-  } catch {
-    return undefined
-  }
 }
 
 const WRITABLE_BY_OTHERS = 0o002

@@ -1,18 +1,18 @@
-/** Waits for the verdict on `keeper restart` or `keeper host drain`, prints it, and chooses the exit code. */
+/** Waits for `keeper restart`, `keeper stop` or `keeper host drain`, prints the result, and chooses the exit code. */
 
-import type { ActionView__Output, PlacementView__Output } from '@keeper/proto'
+import type { ActionView__Output, PlacementView__Output, SetStoppedResponse__Output } from '@keeper/proto'
 import { briefList } from '../../base/brief-list.js'
 import { spokenDuration } from '../../base/duration-text.js'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { oneLine } from '../../base/one-line.js'
-import { type ActionWait, awaitAction } from '../../client/actions.js'
+import { type ActionWait, awaitAction, untilEnded } from '../../client/actions.js'
 import { placementsOf } from '../../client/placements.js'
 import { actionVerdictText } from '../../client/verdict-text.js'
 import type { Output } from '../output/output.js'
 import type { Context } from '../types.js'
 import { exitCodeOfWait } from './change.js'
-import { interrupted } from './processes.js'
 
 export interface AwaitedAction extends Omit<ActionWait, 'watched'> {
   /** The target of the restart, or the drained host. */
@@ -84,4 +84,21 @@ export async function waitForDrain(context: Context, action: AwaitedAction): Pro
     )
   else if (!output.json) output.line(text)
   return code
+}
+
+export function interrupted({ output }: Context): number {
+  output.error('the keepers continue in the background: `keeper ps` shows how far they are')
+  return ExitCode.failed
+}
+
+export async function waitForStop(
+  context: Context,
+  stopped: SetStoppedResponse__Output,
+  timeoutMs: number,
+): Promise<number> {
+  const left = await untilEnded(context, stopped, timeoutMs)
+  if (left === 'interrupted') return interrupted(context)
+  for (const [reason, all] of groupBy(left, (one) => one.reason))
+    context.output.error(`${briefList(all.map(({ name }) => name))} may still run: ${reason}`)
+  return left.length > 0 ? ExitCode.failed : ExitCode.done
 }

@@ -15,8 +15,7 @@ import type { WaveOptions } from '../input/waves.js'
 import { counted } from '../output/counted.js'
 import { atOnceNotes } from '../output/secret-change.js'
 import type { Several } from '../sites/several.js'
-import { strayOverlays } from '../sites/stray-overlays.js'
-import { noWaitError, wavePlanOf } from '../sites/wave-plan.js'
+import { noWaitError, strayOverlays, wavePlanOf } from '../sites/wave-plan.js'
 import { WaveReport } from './report.js'
 
 type RunOptions = WaitOptions & WaveOptions & Pick<ApplyOptions, 'reason' | 'dryRun' | 'onlyRevert'>

@@ -64,7 +64,7 @@ export class WaveLines {
     return `another change is on its way, and keeps ${names} from changing: see keeper status --site ${halted.site} (E_CONFLICT)`
   }
 
-  /** Notes and says what holds and halted changes keep out. */
+  /** Records and prints the configs that holds and halted changes keep out of the waves. */
   leaveOut(seen: readonly CheckedSite[]): void {
     this.waiting = [...new Set(seen.flatMap(({ checked }) => checked?.waiting ?? []))]
     this.#holds = seen.flatMap(({ site, holds, checked }) =>
@@ -82,7 +82,7 @@ export class WaveLines {
     if (texts.length > 0) this.say(texts.join(' · '))
   }
 
-  /** A line that only people need. */
+  /** Prints a line, except with `--output json`. */
   say(text: string): void {
     if (!this.#output.json) this.#output.line(text)
   }

@@ -75,7 +75,7 @@ export class WaveReport {
   end(outcome: WaveOutcome): number {
     switch (outcome.state) {
       case 'only-reverted': {
-        // A site that refuses the other files is no failure of the way back, but a silent one is.
+        // With `--only-revert`, a site that refuses the other files is no failure. A site that does not answer is one.
         const { check, errors } = outcome
         const isAnswered = check.seen.length === this.#plan.taken.length
         if (!isAnswered) this.#printCheck(check)
@@ -149,7 +149,7 @@ export class WaveReport {
       output.error(['it is undone, but not every process is well with the values from before', ...details])
     } else if (event.kind === 'end-unrecorded')
       output.error(`has not recorded that the change is done: ${event.error.message} · the same command does that`)
-    // The steps of the change's own rollout show beside JSON too.
+    // Even with `--output json`, the steps of the change's own rollout are printed.
     else eventPrinter({ ...output, json: output.json && this.#isStopped })(event)
   }
 
@@ -249,14 +249,10 @@ export class WaveReport {
     const code = exitCodeOf(why)
     // After a failure or another operator's change, the files need an update first.
     const again = code === ExitCode.rejected || code === ExitCode.conflict ? [] : ['the same command continues']
-    const advice = [...again, ...this.#waysBack(run)].join(' · ')
+    const stays = run.sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
+    const advice = [...again, ...(stays ? [`to take it back: ${this.#undoCommand(run)}`] : [])].join(' · ')
     this.#lines.end(kind === 'failure' ? 'failed' : 'stopped', run.id, run.sites, advice ? [advice] : [])
     return code
-  }
-
-  #waysBack(run: RunState): string[] {
-    const stays = run.sites.some(({ standing, isSilent }) => isSilent || canGoBack(standing))
-    return stays ? [`to take it back: ${this.#undoCommand(run)}`] : []
   }
 
   /** `codes` are those of the sites at which the take-back has not ended. */

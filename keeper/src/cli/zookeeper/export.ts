@@ -8,18 +8,21 @@ import { briefList } from '../../base/brief-list.js'
 import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { syncFolder } from '../../base/platform.js'
+import { withRetries } from '../../client/retry.js'
+import { untilStopped } from '../../client/until-stopped.js'
 import { expectFile } from '../../features/members/snapshots/restore.js'
 import { readMoves } from '../../model/read.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { builtInPaths } from '../../model/zookeeper-paths.js'
+import { decodeSnapshot } from '../../node/snapshots/format.js'
+import { createStore } from '../../store/store.js'
 import { ancestorsOf, isInSubtree, isWithin, parentOf } from '../../store/tree/tree.js'
 import { type Acl, type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
-import type { StoreReader } from '../../store/types.js'
+import type { StateReader, StoreReader } from '../../store/types.js'
 import type { Context } from '../context.js'
 import { findingsOf, type ImportFinding, printWarnings } from './findings.js'
 import type { Prefix } from './prefix.js'
 import { encodeZooKeeperSnapshot, type SnapshotContent } from './snapshot-file.js'
-import { downloadStore, loadStore } from './store-copy.js'
 import { ZnodeTarget } from './target.js'
 
 export interface ExportOptions {
@@ -162,4 +165,29 @@ export function contentOf(store: StoreReader, root: string): SnapshotContent & {
       'bridged-process': where(isProcess),
     }),
   }
+}
+
+/** Downloads a snapshot, which holds the tree at one moment and does not pause the keeper. */
+export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {
+  async function* pieces(reached: () => void): AsyncGenerator<Uint8Array> {
+    // No file keeps this snapshot, so it is never confirmed as a backup.
+    const call = await client.watch('snapshots', 'Save', { needsConfirm: true })
+    reached()
+    for await (const { bytes, records } of untilStopped(call, signal, 'stopped')) {
+      output.progress(`${records} records read`)
+      yield bytes
+    }
+  }
+  return withRetries((reached) => loadStore(pieces(reached)), { client, signal })
+}
+
+/** An empty disk. A store reads only blobs and history from its disk, and the tree needs neither. */
+const noDisk: StateReader = { generation: 0, get: async () => undefined, getSync: () => undefined, async *iterate() {} }
+
+/** Loads a store from the bytes of a snapshot file. Rejects with E_BAD_SNAPSHOT or E_DATA_VERSION. */
+export async function loadStore(pieces: AsyncIterable<Uint8Array>): Promise<StoreReader> {
+  const { header, records } = await decodeSnapshot(pieces)
+  const store = createStore({ reader: noDisk })
+  await store.load(header.index, header.term, records)
+  return store
 }

@@ -37,7 +37,7 @@ export interface Setup {
   readonly options: TreeImportOptions
   readonly place: SourceAddress
   readonly prefix: Prefix
-  /** Its paths are Keeper's, like all others here. */
+  /** All paths in this object are Keeper's, so they include the prefix. */
   readonly subtree: Subtree
   readonly exclude: readonly string[]
   /** The subtrees that are left out because they have moved from this source. */
@@ -48,7 +48,7 @@ export interface Setup {
   readonly before: TreeMove__Output | undefined
   /** The findings that do not depend on reading the source. */
   readonly findings: readonly ImportFinding[]
-  /** Those about the limits of both sides. They refuse nothing. */
+  /** The findings about the limits of both sides. They are only warnings. */
   readonly limitFindings: readonly ImportFinding[]
   readonly source: ZnodeSource
   readonly target: ZnodeTarget

@@ -33,7 +33,7 @@ export function requestBytesOf(keepers: Keepers): number | undefined {
   return all.length > 0 ? Math.min(...all) : undefined
 }
 
-/** Measures one server of the source. Undefined if it does not let that happen. */
+/** Measures the limits of one server of the source. Undefined if the server refuses a session or times out. */
 export async function measureSource(server: string, keepers: Keepers): Promise<SourceLimits | undefined> {
   try {
     const longest = await probe(server, INT32_MAX, EXISTS_BYTES)
