@@ -2,14 +2,13 @@ import { join } from 'node:path'
 import type { Plain } from '@keeper/proto/wire'
 import { Prefetches } from './artefacts/prefetches.js'
 import type { Host } from './host.js'
-import { checkDisk, cleanUp } from './housekeeping.js'
+import { checkDisk, cleanUp, logMasking, maskLog } from './housekeeping.js'
 import { Preflights } from './launch/preflights.js'
 import { limits } from './limits.js'
 import { Answers } from './link/answers.js'
 import { Link } from './link/link.js'
 import type { LocalLink, LocalRequest } from './link/local.js'
 import { Reporter } from './link/reporter.js'
-import { logMasking, maskLog } from './logs/log-masking.js'
 import { type Machine, sleep } from './machine.js'
 import type { AgentOptions } from './options.js'
 import type { AllowList } from './permissions/allow-list.js'
@@ -157,7 +156,7 @@ export class Agent {
     void this.#reporter.report()
   }
 
-  /** As `Host.drain`. Leaving a sick keeper can take longer than `outageMs`, so it waits as long again for another. */
+  /** As `Host.drain`. Leaving an unhealthy keeper can take longer than `outageMs`, so it waits as long again for another. */
   async #drain(request: Plain.AgentDrain, signal: AbortSignal): Promise<void> {
     const { machine, tell } = this.#host
     const ask = (): Promise<unknown> => this.#link.ask('agent.drain', request, signal, limits.outageMs)

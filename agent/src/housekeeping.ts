@@ -2,9 +2,11 @@ import { join } from 'node:path'
 import { wantedBy } from './artefacts/wanted.js'
 import type { Host } from './host.js'
 import type { Preflights } from './launch/preflights.js'
+import { limits } from './limits.js'
 import { roleOfName } from './permissions/bindings.js'
 import type { Inventory, Order, WantedArtefact } from './protocol.js'
 import { folderOf } from './state/state-file.js'
+import type { Supervisor } from './supervise/supervisor.js'
 import type { Supervisors } from './supervise/supervisors.js'
 
 /** Updates `host.diskFault`, and wakes the supervisors so that they report a change of it. */
@@ -35,4 +37,22 @@ export async function cleanUp(
 function artefactsOf(order: Order | undefined): WantedArtefact[] {
   const artefact = order && wantedBy(order.program, roleOfName(order.path))
   return artefact ? [artefact] : []
+}
+
+/** Masks the secrets of one instance in its log. */
+export function maskLog(host: Host, { saved, log }: Supervisor): void {
+  const mask = host.secrets.maskOf(saved.order.path)
+  if (mask) log.scrub(mask)
+}
+
+/** Returns a function that masks logs for a bounded time, so that the agent stays responsive. Its next call continues. */
+export function logMasking(host: Host, supervisors: Supervisors): () => void {
+  const { monotonicMs } = host.machine
+  /** The supervisors whose logs are still to be searched in this round. */
+  let remaining: Supervisor[] = []
+  return () => {
+    const endMs = monotonicMs() + limits.scrubMs
+    if (remaining.length === 0) remaining = supervisors.all
+    while (remaining.length > 0 && monotonicMs() < endMs) maskLog(host, remaining.pop() as Supervisor)
+  }
 }

@@ -8,7 +8,7 @@ export const limits = {
   steadyMs: 10_000,
   /** A process that has joined gets this long to call `run`. After that it counts as one that never does. */
   joinedMs: 2_000,
-  /** It gets this share of its role's `start` time, if the process before it has called `run`. */
+  /** It gets this share of its role's `start` time instead, if the previous process has called `run`. */
   runAwaitedShare: 0.75,
   /** The polling interval. Polling detects the exit of a process whose parent shell is gone. */
   pollMs: 250,
@@ -59,7 +59,7 @@ export const limits = {
   checkKeptChars: 600,
   /** How much of each is read and masked before that. */
   checkReadChars: 16_384,
-  /** What a reason drops next to the output that was not read. A piece of a secret may be too short to be found there. */
+  /** A reason drops this much text next to unread output, because a piece of a secret there may be too short to be found. */
   checkMarginChars: 8,
   /** How much of one instance's log is searched for secrets in each poll. */
   scrubBytes: 2 * MiB,
@@ -72,7 +72,7 @@ export const limits = {
   /** How long the new workers of another program than nginx or HAProxy must live, after they have replaced the old. */
   steadyWorkerMs: 2_500,
   workersPollMs: 100,
-  /** The longest wait of a reload signal for the outcome of the one before. */
+  /** How long a reload signal waits at most for the outcome of the previous one. */
   reloadOverlapMs: 5_000,
   /** Changes of the listed instances within this time share a reload, as do all that come during one. */
   listBatchMs: 100,

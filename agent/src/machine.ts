@@ -65,7 +65,7 @@ export interface Machine {
 export const sleep = (machine: Machine, delayMs: number): Promise<void> =>
   new Promise((resolve) => machine.setTimer(delayMs, resolve))
 
-/** Returns a wall clock that follows no step ahead, for the ages of things that are deleted when they are old. */
+/** Returns a wall clock that ignores forward steps, so that such a step makes nothing old enough to be deleted. */
 export function cautiousClock(machine: Pick<Machine, 'monotonicMs' | 'wallMs'>): () => number {
   const offsetMs = machine.wallMs() - machine.monotonicMs()
   return () => Math.min(machine.wallMs(), machine.monotonicMs() + offsetMs)

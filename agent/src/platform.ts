@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { fsync } from 'node:fs'
+import { closeSync, fsync, openSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { AgentError } from './errors.js'
@@ -9,6 +9,12 @@ import { limits } from './limits.js'
 export function requireLinux(platform: NodeJS.Platform = process.platform): void {
   if (platform !== 'linux')
     throw new AgentError('E_UNSUPPORTED', 'the agent needs Linux: run it on a Linux host, or use `keeper exec` here')
+}
+
+/** Opens a file until the end of a `using` block. */
+export function openFile(...args: Parameters<typeof openSync>): Disposable & { readonly fd: number } {
+  const fd = openSync(...args)
+  return { fd, [Symbol.dispose]: () => closeSync(fd) }
 }
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */

@@ -102,6 +102,9 @@ export type Answering = (ask: Plain.AgentAsk) => Promise<Plain.AgentAnswer>
 
 export interface RenderedText {
   readonly text: string
-  /** A hash that comments do not change. A program is told of a new text only if this differs. */
+  /** A hash that ignores comments. A program is notified of a new text only if this hash differs. */
   readonly essence?: string
 }
+
+/** The cause of every event that no program needs to tell apart from others. */
+export const OTHER: ProcessCause = { kind: 'other' }

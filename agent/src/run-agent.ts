@@ -1,17 +1,18 @@
 /** Starts an agent on this machine: checks the host, takes the data folder, and runs until it is told to end. */
 
 import { once } from 'node:events'
-import { chmod, mkdir, realpath } from 'node:fs/promises'
+import { chmod, mkdir, readFile, realpath, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Agent } from './agent.js'
 import { AgentError, reasonOf } from './errors.js'
 import { serveLocally } from './link/local.js'
 import { thisMachine } from './machine.js'
 import type { AgentOptions } from './options.js'
+import type { AllowList } from './permissions/allow-list.js'
 import { readAllowList } from './permissions/allow-list.js'
 import { isHostStopping, requireLinux } from './platform.js'
-import { withDefaultUser } from './state/default-user.js'
 import { migrate } from './state/migrate.js'
+import { readStates } from './state/state-file.js'
 import { readMarkers } from './system/proc.js'
 import { requireTools } from './system/shell.js'
 
@@ -51,3 +52,23 @@ async function closeDataFolder(dataDir: string): Promise<void> {
   await mkdir(join(dataDir, 'artefacts'), { recursive: true })
   for (const name of ['processes', 'artefacts']) await chmod(join(dataDir, name), 0o711)
 }
+
+/**
+ * Sets the user for roles without `deploy.user`: the one that is, or was, the only allowed user, if it is still allowed.
+ * It is stored, so that adding a second `--allow-user` breaks no role.
+ */
+export async function withDefaultUser(allowed: AllowList, dataDir: string): Promise<AllowList> {
+  const file = join(dataDir, 'default-user')
+  const names = [...new Set(allowed.users.map(({ name }) => name))]
+  const remembered = (await readFile(file, 'utf8').catch(() => '')).trim()
+  const defaultUser = names.length === 1 ? names[0] : remembered || userOfEarlierAgent(dataDir)
+  if (defaultUser === undefined || !names.includes(defaultUser)) return allowed
+  // A failed write is harmless, because the state files of the processes also have the user.
+  if (defaultUser !== remembered) await writeFile(file, `${defaultUser}\n`, { flush: true }).catch(() => {})
+  return { ...allowed, defaultUser }
+}
+
+/** The user of a saved process whose role names none, which was the default user of the agent that started it. */
+const userOfEarlierAgent = (dataDir: string): string | undefined =>
+  readStates(dataDir, () => {}).find(({ started }) => started && started.launch.order.program.user === undefined)
+    ?.started?.launch.user.name

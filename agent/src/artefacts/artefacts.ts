@@ -39,7 +39,7 @@ export function ownNameOf(artefact: WantedArtefact, { uid }: User, reach: readon
 export const reachOfRole = (allowed: AllowList, artefact: WantedArtefact): string[] =>
   reachOf(artefact, shareOf(offerOf(allowed), artefact.role ?? ''))
 
-/** The name of the copy that `name` stands for. That is another one if the migration has made it a link. */
+/** Resolves the name of a copy. The migration may have made that name a link to another copy. */
 function targetOf(folder: string, name: string): string {
   const path = join(folder, name)
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : name
@@ -68,7 +68,21 @@ export class Artefacts {
     const { role, user: named } = artefact
     const program = { artefact, ...(named !== undefined && { user: named }) }
     const allowed = role === undefined ? this.#allowed : allowedFor(this.#allowed, role, program)
-    return this.#fetch(artefact, allowedUser(allowed, named), allowed, onProgress)
+    const user = allowedUser(allowed, named)
+    await this.#pruning
+    const name = ownNameOf(artefact, user, reachOf(artefact, allowed))
+    const own = join(this.#folder, name)
+    if (existsSync(own)) return join(this.#folder, targetOf(this.#folder, name))
+    let fetching = this.#fetching.get(name)
+    if (!fetching) {
+      const listeners = new Set<OnProgress>()
+      const done = this.#install(artefact, user, allowed, own, listeners).finally(() => this.#fetching.delete(name))
+      fetching = { done, listeners }
+      this.#fetching.set(name, fetching)
+    }
+    if (onProgress) fetching.listeners.add(onProgress)
+    await fetching.done
+    return own
   }
 
   /**
@@ -85,28 +99,6 @@ export class Artefacts {
       .then(() => this.#prune([...names, ...running.map((path) => basename(path))]))
       .catch(() => {})
     return this.#pruning
-  }
-
-  async #fetch(
-    artefact: WantedArtefact,
-    user: User,
-    allowed: AllowList,
-    onProgress: OnProgress | undefined,
-  ): Promise<string> {
-    await this.#pruning
-    const name = ownNameOf(artefact, user, reachOf(artefact, allowed))
-    const own = join(this.#folder, name)
-    if (existsSync(own)) return join(this.#folder, targetOf(this.#folder, name))
-    let fetching = this.#fetching.get(name)
-    if (!fetching) {
-      const listeners = new Set<OnProgress>()
-      const done = this.#install(artefact, user, allowed, own, listeners).finally(() => this.#fetching.delete(name))
-      fetching = { done, listeners }
-      this.#fetching.set(name, fetching)
-    }
-    if (onProgress) fetching.listeners.add(onProgress)
-    await fetching.done
-    return own
   }
 
   async #prune(names: readonly string[]): Promise<void> {

@@ -1,6 +1,6 @@
 /** Describes the artefact that a program needs. The keepers use it too, for prefetches ahead of a rollout. */
 
-import { commandsOf } from '../launch/command-keys.js'
+import { commandsOf } from '../launch/deploy-keys.js'
 import type { Artefact, Program, WantedArtefact } from '../protocol.js'
 
 export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
@@ -28,7 +28,7 @@ export function wantedBy(program: Program, role?: string): WantedArtefact | unde
   // Matches the file name as a whole word. A name without a dot does not match before a `/`, where it is a folder.
   const mention = new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w.-]${name.includes('.') ? '' : '|/'})`)
   const staysFile = !isTarName(name) && (packageNames.test(name) || args.some((arg) => mention.test(arg)))
-  // Without a sum, only the version says that the files behind a path are others.
+  // Without a checksum, only a new version shows that the files at a path have changed.
   const copy = version !== undefined && artefact.sha256 === undefined && { version }
   return { ...artefact, ...copy, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
 }

@@ -1,6 +1,6 @@
 /**
- * Delivers configs as a set of files, and reports the outcome. Only a set that the program refuses, or that cannot be
- * written, gives way to the one before. A crash or a failed probe changes no file. Agents and `keeper exec` share it.
+ * Delivers configs as a set of files, and reports the outcome. The previous set is restored only if the program refuses the new one, or if the new one cannot
+ * be written. A crash or a failed probe changes no file. Agents and `keeper exec` share it.
  */
 
 import { basename } from 'node:path'
@@ -11,13 +11,12 @@ import { limits } from '../limits.js'
 import { NotUp } from '../proxy/probe.js'
 import { CheckReasons } from '../secrets/check-reasons.js'
 import type { FileRules } from './file-rules.js'
+import { Recoverable } from './file-rules.js'
 import { type FileSet, type Hashes, hasTexts, revisionOf } from './file-set.js'
 import { whyHaproxyCannotBind } from './haproxy-binds.js'
 import { LastGoodFiles, type LastGoodOptions } from './last-good-files.js'
 import { type ProgramFiles, Reader, type ReaderOptions, ReloadRefused } from './reader.js'
-import { Recoverable } from './recoverable.js'
-import { tryDrafts } from './set-check.js'
-import { SetMaker } from './set-maker.js'
+import { SetMaker, tryDrafts } from './set-maker.js'
 
 export interface ConfigFilesOptions extends ReaderOptions, LastGoodOptions {
   /** Files that need no check, because this program had them before. */
@@ -100,12 +99,12 @@ export class ConfigFiles {
     this.#reader.up()
   }
 
-  /** Lets a program that is not up get its signal, because new files may cure it. */
+  /** Allows reload signals for a program that is not up, because new files may fix it. */
   unhealthy(): void {
     this.#reader.up()
   }
 
-  /** Records an end with success, which takes the values. */
+  /** Records a successful exit, which counts as applying the values. */
   async completed(): Promise<void> {
     this.#reader.up()
     // Lets the pending delivery end.
@@ -180,14 +179,14 @@ export class ConfigFiles {
       return
     }
     await this.#serialized(async () => (signal.aborted ? undefined : this.#goBack(set)))
-    // The program may have taken a part of the refused set, or an earlier one whose outcome is unknown.
+    // The program may have loaded a part of the refused set, or an earlier set whose outcome is unknown.
     const back = this.#working
     if (isRefused && rules.onChange === 'signal' && back && back === this.#onDisk)
       await this.#reader.signal(rules, back.hashes, signal)
     await this.#lastGood.saved
   }
 
-  /** Declines a set on behalf of a program that would drop requests while it declines it. */
+  /** Refuses a set that HAProxy cannot bind, because HAProxy would drop requests while it tries. */
   async #checkBinds(rules: FileRules, set: FileSet): Promise<void> {
     const running = this.#working ?? this.#lastGood.set
     const reloader = rules.onChange === 'signal' && this.#reader.lacking(set.hashes).length > 0 && rules.reloader()
@@ -205,7 +204,7 @@ export class ConfigFiles {
       if (!reader.files && !this.#lastGood.set) throw error
       throw new Recoverable(reasonOf(error), (signal) => sleep(limits.listRetryMs, undefined, { signal }))
     }
-    // A restart for files that cannot be written would only be followed by the next.
+    // The files must be writable before a restart. Otherwise each restart would lead to another.
     if (rules.onChange === 'restart' && reader.lacking(set.hashes).length > 0)
       return await tryDrafts(rules, set.files).catch(tryAgain)
     if (set.files.length > 1 && reader.lacking(set.hashes).length > 0) await reader.awaitEndOfReading(signal)

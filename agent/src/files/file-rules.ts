@@ -32,3 +32,14 @@ export interface FileRules {
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
 }
+
+/** A failed delivery that may succeed later. */
+export class Recoverable extends Error {
+  /** Resolves when the delivery should be repeated. Rejects if `signal` aborts first. */
+  readonly recovery: (signal: AbortSignal) => Promise<void>
+
+  constructor(message: string, recovery: Recoverable['recovery']) {
+    super(message)
+    this.recovery = recovery
+  }
+}

@@ -1,6 +1,6 @@
 /**
- * Finds a new address that HAProxy could not bind. Its check binds nothing, and a reload closes all its listeners for
- * 2 s while it tries such an address. In doubt an address is left to HAProxy.
+ * Finds a new address that HAProxy could not bind. Its check binds nothing, and a reload closes all its listeners for 2 s while it tries such an address. An
+ * address whose result is uncertain passes.
  */
 
 import { lookup } from 'node:dns/promises'

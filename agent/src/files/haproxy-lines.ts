@@ -1,6 +1,6 @@
 /**
- * Asks HAProxy which lines of a file it would read, and with which values of its variables. The question is a config of
- * nothing but the file's conditions, with a `.notice` in place of each line.
+ * Asks HAProxy which lines of a file it would read, and with which values of its variables. HAProxy checks a config that has only the file's conditions, with a
+ * `.notice` in place of each other line.
  */
 
 import { execFile } from 'node:child_process'
@@ -64,7 +64,7 @@ async function environmentOf(pid: number): Promise<NodeJS.ProcessEnv> {
   return { ...Object.fromEntries(own), HAPROXY_MWORKER: '1' }
 }
 
-/** The process names the program to run, so that program must get no more rights than the process has. */
+/** Returns the user of a process. The check runs as that user, because the process controls which program is run. */
 async function userOf(pid: number): Promise<{ uid: number; gid: number }> {
   const [, uid, gid] = /^Uid:\s+(\d+).*\nGid:\s+(\d+)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8')) ?? []
   if (!uid || !gid) throw new Error(`the process ${pid} has ended`)

@@ -58,7 +58,7 @@ export class LastGoodFiles {
   keep(set: FileSet): void {
     const before = this.#set
     if (before?.source === set.source && hasTexts(before.hashes, set)) return
-    // The same configs with other lists or settings do not end the refusal of newer ones.
+    // A refusal of newer configs stays if only the lists or settings of the current configs have changed.
     const hasMovedOn =
       before && Object.entries(set.configs).some(([name, { hash }]) => before.configs[name]?.hash !== hash)
     const staying = Object.entries(this.#refused).filter(

@@ -27,7 +27,7 @@ export async function claimFiles(host: Host, saved: Saved, launch: Launch, locks
   // A process keeps the files that it runs with.
   const kept = saved.started ? saved.ownFiles : undefined
   const claims = new Map(Object.keys(wanted).flatMap((file) => (kept?.[file] ? [] : [[realOf(file), file]])))
-  // A role that may not write a file must not keep its owner from it.
+  // A role that may not write a file must not claim it, because that would block its owner.
   for (const [real, file] of claims) requireInReach(host, launch, dirname(file), dirname(real))
   for (const other of claims.size > 0 ? host.states().filter((one) => one !== saved) : []) {
     const file = Object.keys(other.ownFiles ?? {})

@@ -26,7 +26,7 @@ export interface ReaderOptions {
   mayStandBy(): boolean
   /** Watches the reloads of one process. Default: by /proc. */
   workers?(): Pick<Workers, 'watch'>
-  /** Called when `told` changes, so that the caller can store it. */
+  /** Called when the program's file versions change, so that the caller can store them. */
   remember?(files: ProgramFiles): void
 }
 
@@ -70,7 +70,7 @@ export class Reader {
     return this.#files
   }
 
-  /** From here on the program takes signals. */
+  /** Records that the program is up, and so may get signals. */
   up(): void {
     this.#isUp = true
     this.#events.emit('change')

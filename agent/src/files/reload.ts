@@ -29,8 +29,8 @@ export const haproxyMasterOf = (pid: number): number | undefined =>
   [...new ProcessTree(pid).workers().values()].find(isHaproxy)
 
 /**
- * The masters that are known to replace their workers at a signal. Any other program shows that by its first reload:
- * until then it may be like PostgreSQL, which keeps its workers.
+ * The masters that are known to replace their workers at a signal. Other programs are assumed to keep their workers, as PostgreSQL does, until a reload shows
+ * otherwise.
  */
 const replacers: readonly { readonly signals: readonly string[]; matches(pid: number): boolean }[] = [
   { signals: ['SIGHUP'], matches: (pid) => titleOf(pid).startsWith('nginx: master process') },
@@ -103,7 +103,7 @@ const isShuttingDown = (pid: number): boolean => titleOf(pid).startsWith('nginx:
 
 const unseen: ReloadOutcome = { state: 'unseen' }
 
-/** The descendants of a process. Each look reads only them and the host's new processes. */
+/** The descendants of a process. Each scan reads only them and the host's new processes. */
 class ProcessTree {
   readonly root: number
   #strangers: ReadonlySet<number> = new Set()

@@ -1,10 +1,11 @@
 /** Tracks the files with secrets that the agent has written for an instance, and removes them with their `render`. */
 
-import { closeSync, constants, lstatSync, openSync, type Stats, unlinkSync } from 'node:fs'
+import { constants, lstatSync, type Stats, unlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { pathOf } from '../permissions/allow-list.js'
+import { openFile } from '../platform.js'
 import type { Saved } from '../state/saved-state.js'
 import type { Rendering } from './file-set.js'
 
@@ -28,26 +29,17 @@ export function removeSecretFiles(saved: Saved, all: readonly Saved[]): string[]
     saved.secretFiles = others
     const heir = all.find(({ ownFiles }) => ownFiles?.[file])
     try {
-      return inFolder(file, (path) => {
-        const isOwn = stampOf(lstatSync(path)) === stamp
-        if (heir && isOwn) heir.secretFiles = { ...heir.secretFiles, [file]: stamp }
-        if (heir) return []
-        if (!isOwn) return `${file} stays, because it was changed by others. It may hold secrets`
-        unlinkSync(path)
-        return `removed ${file}, because it holds secrets`
-      })
+      // The path goes through a descriptor, because a program may swap the folder for a link between two calls.
+      using folder = openFile(dirname(file), constants.O_RDONLY | constants.O_DIRECTORY)
+      const path = join(pathOf(folder), basename(file))
+      const isOwn = stampOf(lstatSync(path)) === stamp
+      if (heir && isOwn) heir.secretFiles = { ...heir.secretFiles, [file]: stamp }
+      if (heir) return []
+      if (!isOwn) return `${file} stays, because it was changed by others. It may hold secrets`
+      unlinkSync(path)
+      return `removed ${file}, because it holds secrets`
     } catch (error) {
       return codeOf(error) === 'ENOENT' ? [] : `${file} holds secrets, and cannot be removed: ${reasonOf(error)}`
     }
   })
-}
-
-/** The path goes through a descriptor, because a program may swap the folder for a link between two calls. */
-function inFolder<Result>(file: string, use: (path: string) => Result): Result {
-  const fd = openSync(dirname(file), constants.O_RDONLY | constants.O_DIRECTORY)
-  try {
-    return use(join(pathOf({ fd }), basename(file)))
-  } finally {
-    closeSync(fd)
-  }
 }

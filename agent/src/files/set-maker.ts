@@ -1,11 +1,14 @@
-/** Renders and checks sets of files, and finds the one that a program runs in place of a refused set. */
+/** Renders and checks sets of files, and finds the set that a program runs in place of a refused one. */
 
+import { basename } from 'node:path'
 import type { FedConfigs } from '@keeper/sdk'
 import type { CheckReasons } from '../secrets/check-reasons.js'
+import { type Check, runCheck } from './check.js'
 import type { FileRules, Purpose } from './file-rules.js'
+import type { Rendering } from './file-set.js'
 import { type FileSet, type Hashes, hashesOf, hashOf, hasTexts } from './file-set.js'
 import type { LastGoodFiles } from './last-good-files.js'
-import { checkSet, tryDrafts } from './set-check.js'
+import { buildStage } from './stage.js'
 
 const sourceOf = ({ settings, place }: FileRules, configs: FedConfigs): string =>
   hashOf(
@@ -31,7 +34,7 @@ export class SetMaker {
   }
 
   async render(rules: FileRules, configs: FedConfigs, purpose: Purpose): Promise<FileSet> {
-    // All configs pass here before they are written, so `check` and `verify` find their secrets known.
+    // All configs pass here before they are written, so their secrets can be masked in the output of `check` and `verify`.
     this.#reasons.learn(configs)
     const files = await rules.render(configs, purpose)
     if (!this.#hasRendered)
@@ -73,4 +76,38 @@ export class SetMaker {
       () => false,
     )
   }
+}
+
+/**
+ * Runs the role's `check` on a set of files, and rejects with E_REJECTED if it refuses one. A single file is a draft beside the real one. Several files are
+ * checked on a stage (stage.ts), also the unchanged ones, because they may include the others.
+ */
+export async function checkSet(
+  rules: FileRules,
+  files: readonly Rendering[],
+  reasons: CheckReasons,
+  signal: AbortSignal,
+): Promise<void> {
+  const { check } = rules
+  if (!check) return
+  const demand = async (command: Check, file: string, path: string, real: (text: string) => string): Promise<void> => {
+    const refusal = await runCheck(command, path, signal)
+    if (!refusal) return
+    const why = reasons.of({ ...refusal, output: refusal.output.map(real) })
+    throw Object.assign(new Error(`check of ${basename(file)}: ${why}`), { code: 'E_REJECTED' })
+  }
+  if (files.length <= 1 || !rules.withFolder) {
+    for (const one of files)
+      await rules.withDraft(one, (draft) => demand(check, one.file, draft, (text) => text.split(draft).join(one.file)))
+    return
+  }
+  await rules.withFolder(async (folder) => {
+    const stage = await buildStage(folder, check, files)
+    for (const { file } of files) await demand(stage.check, file, stage.pathOf(file), stage.unstaged)
+  })
+}
+
+/** Rejects unless drafts of all files can be on disk together. */
+export async function tryDrafts(rules: FileRules, [first, ...rest]: readonly Rendering[]): Promise<void> {
+  if (first) await rules.withDraft(first, () => tryDrafts(rules, rest))
 }

@@ -1,6 +1,6 @@
 /**
- * A stage shows a check all new files of a set together, while the program keeps the old ones. It repeats the folders
- * of those files and the working folder. Every other entry of them is a link to the real one.
+ * A stage is a temporary folder in which a check sees all new files of a set, while the program keeps the old ones. It mirrors the folders of those files and
+ * the working folder. Every other entry in them is a link to the real one.
  */
 
 import { chown, mkdir, readdir, stat, symlink, writeFile } from 'node:fs/promises'

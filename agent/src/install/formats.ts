@@ -1,6 +1,7 @@
 /** Detects the format of a file by its magic bytes. */
 
-import { closeSync, openSync, readSync } from 'node:fs'
+import { readSync } from 'node:fs'
+import { openFile } from '../platform.js'
 
 export const TAR_BLOCK_BYTES = 512
 
@@ -27,12 +28,9 @@ export function isTarHeader(block: Buffer): boolean {
 }
 
 export function formatOf(file: string): Format | undefined {
-  const [descriptor, head] = [openSync(file, 'r'), Buffer.alloc(TAR_BLOCK_BYTES)]
-  try {
-    readSync(descriptor, head)
-  } finally {
-    closeSync(descriptor)
-  }
+  using opened = openFile(file, 'r')
+  const head = Buffer.alloc(TAR_BLOCK_BYTES)
+  readSync(opened.fd, head)
   const hex = head.toString('hex', 0, 16)
   return isTarHeader(head)
     ? 'tar'

@@ -1,6 +1,6 @@
 /**
- * Remembers whether `deploy.init` has filled a data folder. The mark lies beside the folder, because `initdb` needs an
- * empty one. Nothing that was in a data folder is deleted: what a failed `init` has left moves beside the mark.
+ * Remembers whether `deploy.init` has filled a data folder. The mark is stored beside the folder, because `initdb` needs an empty one. Nothing in a data folder
+ * is deleted: the files of a failed `init` are moved next to the mark.
  */
 
 import { execFile } from 'node:child_process'
@@ -106,7 +106,7 @@ export class InitMark {
   /** The entries that changed while `init` did not run. A copy can keep a file's mtime, but not its ctime. */
   async #notOfInit(names: readonly string[], mark: Begun, endedWallMs: number | undefined): Promise<string[]> {
     const bootWallMs = mark.bootId === bootId ? undefined : Date.now() - uptimeMs()
-    // An end before the beginning is that of another attempt, or the clock has stepped.
+    // An end time before the start belongs to another attempt, or the clock has stepped.
     const untilMs = [endedWallMs, bootWallMs].find((ms) => ms !== undefined && ms >= mark.wallMs) ?? Infinity
     const others: string[] = []
     for (const name of names) {

@@ -7,9 +7,9 @@ import { targetsOf } from '../files/rendered.js'
 import { limits } from '../limits.js'
 import type { DataMark } from '../machine.js'
 import type { Order, Program } from '../protocol.js'
+import { OTHER } from '../protocol.js'
 import { workingOrder } from '../proxy/new-keys.js'
-import { quoteOutput } from '../secrets/quote-output.js'
-import { OTHER } from '../state/causes.js'
+import { quoteOutput } from '../secrets/check-reasons.js'
 import type { Launch, Started } from '../state/saved-state.js'
 import type { Instance } from '../supervise/instance.js'
 import { type ProcessExit, Running } from '../supervise/running.js'
@@ -134,7 +134,7 @@ export class Init {
 
   #reasonToStop({ generation, program }: Order): string | undefined {
     const { host, saved } = this.#instance
-    // A command with the SDK joins under the instance's name, and is no rival.
+    // An `init` command with the SDK joins under the instance's name. That session must not count as another process.
     const { holder: _, ...order } = saved.order
     const idle = reasonNotToStart({ ...saved, order }, host)
     if (idle) return idle.reason

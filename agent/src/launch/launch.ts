@@ -8,8 +8,8 @@ import { hostListening, type Listener, type ProbeTarget } from '../proxy/probe.j
 import { withSecrets } from '../secrets/env-secrets.js'
 import { SECRETS_MARK } from '../secrets/mask.js'
 import type { Launch } from '../state/saved-state.js'
+import { loadsCode, type SET_BY_AGENT } from './deploy-keys.js'
 import { type PortNumbers, portNamed } from './ports.js'
-import { loadsCode, type SET_BY_AGENT } from './variables.js'
 
 /** Whether the agent keeps a session on the program's behalf (proxy.ts). It does until the program joins by itself. */
 export const needsProxy = ({ program: { up, render, pprof }, startsInSlot }: Order): boolean =>
@@ -134,3 +134,7 @@ export function environmentOf(host: AgentOptions, launch: Launch): NodeJS.Proces
     ...(tls && !tls.ca && { KEEPER_TLS: 'on' }),
   }
 }
+
+/** False while a program with the SDK stands by, or is `busy` starting or draining. Its port may be closed then. */
+export const mustAnswer = ({ hasSlots, holder }: Order): boolean =>
+  holder?.state !== 'busy' && (!hasSlots || holder?.slot !== undefined)

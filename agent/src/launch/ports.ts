@@ -2,7 +2,7 @@ import { createServer, type ListenOptions } from 'node:net'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
 import { codeOf } from '../errors.js'
 import type { Program } from '../protocol.js'
-import { rangeOf } from './port-range.js'
+import { rangeOf } from './deploy-keys.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
 

@@ -8,8 +8,7 @@ import { limits } from '../limits.js'
 import { sleep } from '../machine.js'
 import { allowedFor, allowedUser } from '../permissions/allow-list.js'
 import type { Preflight, PreflightResult, WantedArtefact } from '../protocol.js'
-import { commandsOf } from './command-keys.js'
-import { rangeOf } from './port-range.js'
+import { commandsOf, rangeOf } from './deploy-keys.js'
 
 /** Returns the `cluster/role` of a preflight. Its id begins with `host/cluster/role/`. */
 const roleOf = ({ id }: Preflight): string => id.split('/').slice(1, 3).join('/')

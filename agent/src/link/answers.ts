@@ -1,7 +1,7 @@
 import type { Plain } from '@keeper/proto/wire'
 import { reasonOf } from '../errors.js'
 import type { Host } from '../host.js'
-import { maskLog } from '../logs/log-masking.js'
+import { maskLog } from '../housekeeping.js'
 import { cautiousClock } from '../machine.js'
 import type { LogPage, LogQuestion, Question } from '../protocol.js'
 import type { Supervisors } from '../supervise/supervisors.js'

@@ -11,11 +11,11 @@ import { Omissions } from './omissions.js'
 export interface ListsOptions {
   readonly link: ProgramLink
   tell(line: string): void
-  /** False while there is no process, which then holds up no drain. */
+  /** False while no process runs. The lists then delay no drain. */
   isRunning(): boolean
 }
 
-/** `taken`: the program runs these configs, and only instances have changed. It may still refuse `new` ones. */
+/** `taken`: the program runs these configs, and only the instances have changed. `new`: the program may still refuse the configs. */
 type Configs = 'taken' | 'new'
 
 /** Follows the roles that the files list, and tells the keepers which instances the program may still call. */
@@ -24,8 +24,8 @@ export class InstanceLists {
   readonly #changed: () => void
   readonly #closed = new AbortController()
   readonly #roles = new Map<string, ListedRole>()
-  /** The sentences about instances that are left out, of the last files and of those being rendered. */
-  #told = { before: new Set<string>(), now: new Set<string>() }
+  /** The warnings about omitted instances, for the last files and for those being rendered. Each is printed once. */
+  #warnings = { before: new Set<string>(), now: new Set<string>() }
   /** The lists of the last delivery. */
   #filled: readonly FilledList[] = []
   #configs: Configs = 'new'
@@ -81,7 +81,7 @@ export class InstanceLists {
   }
 
   #leftOut(why: string): void {
-    const { before, now } = this.#told
+    const { before, now } = this.#warnings
     if (!before.has(why) && !now.has(why)) this.#options.tell(why)
     now.add(why)
   }
@@ -95,11 +95,11 @@ export class InstanceLists {
   begin(configs: Configs): void {
     this.#configs = configs
     this.#filled = []
-    this.#told = { before: this.#told.now, now: new Set() }
+    this.#warnings = { before: this.#warnings.now, now: new Set() }
     for (const role of this.#roles.values()) role.begin()
   }
 
-  /** Call it when the program runs the files that were rendered since `begin`. It lets the drains of all others go on. */
+  /** Call it when the program runs the files that were rendered since `begin`. Instances that they do not list may then drain. */
   commit(): void {
     for (const role of this.#roles.values()) role.commit()
     this.#report(this.#roles.keys())

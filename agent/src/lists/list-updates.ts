@@ -6,8 +6,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { reasonOf } from '../errors.js'
+import { Recoverable } from '../files/file-rules.js'
 import { revisionOf } from '../files/file-set.js'
-import { Recoverable } from '../files/recoverable.js'
 import { limits } from '../limits.js'
 import { InstanceLists, type ListsOptions } from './instance-lists.js'
 
@@ -18,13 +18,13 @@ interface Delivery {
 }
 
 /**
- * One delivery runs at a time, and the next takes all changes that came meanwhile. A changed config interrupts an
- * update, but not the other way round: a role that keeps changing would otherwise let no reload finish.
+ * One delivery runs at a time, and the next one has all changes that came meanwhile. A changed config interrupts a list update. A list update interrupts
+ * nothing, because a role that keeps changing would let no reload finish.
  */
 export class ListUpdates {
   readonly lists: InstanceLists
   readonly #options: ListsOptions
-  /** The configs that the program has; before that, the newest. So the lists go on beside a refused config. */
+  /** The configs that the program has, or the newest ones until it has any. So list updates continue while a config is refused. */
   #base: (Delivery & { readonly isTaken: boolean }) | undefined
   /** The delivery in progress. */
   #running: AbortController | undefined
@@ -32,7 +32,7 @@ export class ListUpdates {
   #timerMs = 0
   #isDue = false
   #isClosed = false
-  /** What the keepers were told last about `#base`. */
+  /** The last outcome of `#base` that was reported to the keepers. */
   #reported: string | undefined
 
   constructor(options: ListsOptions) {
@@ -53,7 +53,7 @@ export class ListUpdates {
     return { ...reader, apply }
   }
 
-  /** Call it when a process is up. Its start has read the files that waited for one, and a delivery reports that. */
+  /** Call it when a process is up. It has read any files that were waiting for a start, and a new delivery reports that. */
   up(): void {
     if (this.#reported !== 'standby' && this.#reported !== 'unread') return
     this.#isDue = true
@@ -68,8 +68,8 @@ export class ListUpdates {
   }
 
   /**
-   * After a failure the lists go on in the configs that the program has. The delivery is repeated when its cause has
-   * passed, or else after `offerMs`, and the keepers learn the outcome.
+   * After a failure, list updates continue with the configs that the program has. The delivery is repeated when the cause has passed, or else after `offerMs`,
+   * and its outcome is reported to the keepers.
    */
   async #deliverConfigs(
     delivery: Delivery,

@@ -5,8 +5,8 @@ import { limits } from '../limits.js'
 import type { FilledList } from '../protocol.js'
 
 /**
- * An instance whose values do not fit a list always counts. A selector leaves instances out on purpose, so one that it
- * misses counts only if the same selector had it before, and no other list has it.
+ * An instance whose values do not fit a list is always a mistake. A selector omits instances on purpose. So an unselected instance is a mistake only if that
+ * selector has listed it before, and no other list has it.
  */
 export class Omissions {
   /** By selector: the names that it has listed, the most recent first. */

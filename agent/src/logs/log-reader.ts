@@ -3,10 +3,11 @@
  * its identity and not by its name, so it stays valid across rotations and agent restarts.
  */
 
-import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
+import { type BigIntStats, fstatSync, readSync, statSync } from 'node:fs'
 import type { Plain } from '@keeper/proto/wire'
 import { codeOf } from '../errors.js'
 import { limits } from '../limits.js'
+import { openFile } from '../platform.js'
 import type { LogQuestion } from '../protocol.js'
 import { type Mask, withoutFillers } from '../secrets/mask.js'
 
@@ -123,15 +124,11 @@ export function readTail(file: string, start: string, mask: Mask | undefined): s
 
 /** Reads a byte range. It starts after `wanted` if the file begins with a hole. */
 function readPart({ file, id }: LogFile, wanted: number, to: number): { bytes: Buffer; from: number } {
-  const descriptor = openSync(file, 'r')
-  try {
-    if (idOf(fstatSync(descriptor, { bigint: true })) !== id) throw new Renamed()
-    const from = Math.max(wanted, textStartOf(descriptor))
-    const bytes = Buffer.alloc(Math.max(0, to - from))
-    return { bytes: bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, from)), from }
-  } finally {
-    closeSync(descriptor)
-  }
+  using opened = openFile(file, 'r')
+  if (idOf(fstatSync(opened.fd, { bigint: true })) !== id) throw new Renamed()
+  const from = Math.max(wanted, textStartOf(opened.fd))
+  const bytes = Buffer.alloc(Math.max(0, to - from))
+  return { bytes: bytes.subarray(0, readSync(opened.fd, bytes, 0, bytes.length, from)), from }
 }
 
 /** The offset at which the text begins. A file that was truncated under its writer begins with a hole. */

@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import type { Plain } from '@keeper/proto/wire'
 import { reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
+import { openFile } from '../platform.js'
 import type { Program } from '../protocol.js'
 import type { Mask } from '../secrets/mask.js'
 import type { Started } from '../state/saved-state.js'
@@ -177,21 +178,18 @@ export class Log {
   /** Appends text. With `isShared` it does so only between two lines of a quiet program. Returns whether it wrote. */
   #append(text: string, isShared: boolean): boolean {
     if (text === '') return true
-    let descriptor: number | undefined
     try {
-      descriptor = fs.openSync(this.#file, 'a+', 0o600)
-      const { size, mtimeMs } = fs.fstatSync(descriptor)
+      using log = openFile(this.#file, 'a+', 0o600)
+      const { size, mtimeMs } = fs.fstatSync(log.fd)
       const last = Buffer.from('\n')
-      fs.readSync(descriptor, last, 0, 1, Math.max(0, size - 1))
+      fs.readSync(log.fd, last, 0, 1, Math.max(0, size - 1))
       const isInLine = last.toString() !== '\n'
       if (isShared && (isInLine || size === 0 || Math.abs(Date.now() - mtimeMs) < limits.quietLogMs)) return false
-      fs.writeSync(descriptor, isInLine ? `\n${text}` : text)
+      fs.writeSync(log.fd, isInLine ? `\n${text}` : text)
       return true
     } catch {
       // The disk is full.
       return false
-    } finally {
-      if (descriptor !== undefined) fs.closeSync(descriptor)
     }
   }
 

@@ -4,7 +4,8 @@ import { userInfo } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { AgentError, codeOf } from '../errors.js'
-import type { Ability, Binding, Program } from '../protocol.js'
+import type { Binding, Program } from '../protocol.js'
+import type { Offer } from './bindings.js'
 import { bindingFault, CLOSED, isBelow, isClosed, shareOf } from './bindings.js'
 
 export interface User {
@@ -91,12 +92,7 @@ function joinBindings(all: readonly Binding[]): Binding[] {
 }
 
 /** The allow list in the form that the agent reports to the keepers. */
-export const offerOf = ({
-  users,
-  defaultUser,
-  folders,
-  bindings,
-}: AllowList): Pick<Ability, 'users' | 'defaultUser' | 'folders' | 'bindings'> => ({
+export const offerOf = ({ users, defaultUser, folders, bindings }: AllowList): Offer => ({
   users: [...new Set(users.map(({ name }) => name))],
   defaultUser,
   folders,

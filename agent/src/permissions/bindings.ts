@@ -2,7 +2,7 @@
 
 import type { Ability, Binding, Program } from '../protocol.js'
 
-type Offer = Pick<Ability, 'users' | 'defaultUser' | 'folders' | 'bindings'>
+export type Offer = Pick<Ability, 'users' | 'defaultUser' | 'folders' | 'bindings'>
 
 /** The users and folders that an agent allows one role. */
 export interface Share {

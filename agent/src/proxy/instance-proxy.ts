@@ -92,7 +92,7 @@ export class InstanceProxy {
       await this.close('it has joined by itself')
       this.#open(started.launch, true)
     }
-    // The session has yielded to one that has ended since, such as that of an earlier version with the SDK.
+    // This session was replaced by another that has ended since, such as that of an earlier version with the SDK.
     if (this.#session?.isFenced && !started.hasSdk && !saved.order.holder && !saved.order.hasSlots) {
       await this.close('its name is free again')
       await instance.wakeups.next(limits.retryMs)

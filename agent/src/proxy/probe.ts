@@ -5,7 +5,7 @@ import { get } from 'node:http'
 import { connect, type NetConnectOpts, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { reasonOf } from '../errors.js'
-import { Recoverable } from '../files/recoverable.js'
+import { Recoverable } from '../files/file-rules.js'
 import { limits } from '../limits.js'
 import { reachOf } from '../system/reach.js'
 import { tcpListeners } from '../system/sockets.js'
@@ -26,7 +26,7 @@ export interface ProbeTarget extends Listener {
   readonly listedAt?: string | undefined
 }
 
-/** As `AbortSignal.timeout`, but disposable. That one would wake the agent later, and build an error for nobody. */
+/** As `AbortSignal.timeout`, but disposable. `AbortSignal.timeout` would wake the agent later, and build an unused error. */
 export function deadlineIn(ms: number): Disposable & { readonly signal: AbortSignal } {
   const controller = new AbortController()
   const timer = setTimeout(() => controller.abort(), ms).unref()
@@ -107,7 +107,7 @@ export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promi
   }
 }
 
-/** The program fails its probe after a reload. The cause may be a stall or an outage, and so pass. */
+/** The program fails its probe after a reload. The cause may be a stall or an outage, which can end by itself. */
 export class NotUp extends Recoverable {
   constructor(message: string, target: ProbeTarget) {
     super(message, async (signal) => {

@@ -8,13 +8,20 @@ import { FileLocks } from '../files/locks.js'
 import { claimFiles } from '../files/owners.js'
 import type { ProgramFiles } from '../files/reader.js'
 import { rulesOf, targetsOf } from '../files/rendered.js'
-import { findPprof, identityOf, metricsTargetOf, needsProxy, pprofUrl, upTargetOf } from '../launch/launch.js'
+import {
+  findPprof,
+  identityOf,
+  metricsTargetOf,
+  mustAnswer,
+  needsProxy,
+  pprofUrl,
+  upTargetOf,
+} from '../launch/launch.js'
 import { limits } from '../limits.js'
 import { ListUpdates } from '../lists/list-updates.js'
 import type { Order, Program } from '../protocol.js'
 import { hasJoinedBefore, lastGoodFolder, noteJoined } from '../state/last-good.js'
 import type { Launch } from '../state/saved-state.js'
-import { mustAnswer } from '../supervise/holder.js'
 import { goCapture } from './go-capture.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'

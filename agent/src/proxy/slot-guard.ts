@@ -3,13 +3,14 @@
  * it. A watchdog script, the guard, stops the program if no agent renews the slot in time.
  */
 
-import { closeSync, constants, existsSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs'
+import { constants, existsSync, readFileSync, rmSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { ProgramLink, SlotHolding } from '@keeper/sdk'
 import type { Host } from '../host.js'
 import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
+import { openFile } from '../platform.js'
 import type { Saved, Started } from '../state/saved-state.js'
 import type { Kill, Running } from '../supervise/running.js'
 import { isAlive, type ProcessId, uptimeMs } from '../system/proc.js'
@@ -146,14 +147,11 @@ export class SlotGuard {
   }
 
   #write(text: string): boolean {
-    let descriptor: number | undefined
     try {
-      descriptor = openSync(join(this.#folder, 'slot'), constants.O_WRONLY | constants.O_CREAT, 0o600)
-      return writeSync(descriptor, text.padEnd(FILE_BYTES), 0) >= FILE_BYTES
+      using file = openFile(join(this.#folder, 'slot'), constants.O_WRONLY | constants.O_CREAT, 0o600)
+      return writeSync(file.fd, text.padEnd(FILE_BYTES), 0) >= FILE_BYTES
     } catch {
       return false
-    } finally {
-      if (descriptor !== undefined) closeSync(descriptor)
     }
   }
 

@@ -7,7 +7,7 @@ import type { Launch, Saved } from '../state/saved-state.js'
 
 export const hasSameSecrets = (a: Order, b: Order): boolean => a.secrets?.version === b.secrets?.version
 
-/** Returns a new order as the agent stores it. If that has no values, the stored ones stay as long as they fit. */
+/** Returns a new order as the agent stores it. An order without secret values keeps the stored ones if they still apply. */
 export function withSealedSecrets(order: Order, { order: before, lastGoodKey }: Saved): Order {
   const { secrets } = order
   const mayKeep = !secrets || (secrets.error !== undefined && hasSameSecrets(order, before))

@@ -5,8 +5,8 @@ import { MASK } from '@keeper/sdk/mask'
 export { MASK, Mask, shortSecretsOf } from '@keeper/sdk/mask'
 
 /**
- * A key that `env` of a program has if it names a secret. An agent before 0.15.0 would pass on the placeholder, but it
- * refuses this key: "deploy.env may not set …". That holds also for an order in its state file, while no keeper answers.
+ * A key in a program's `env` if that names a secret. An agent before 0.15.0 would pass the placeholder on unfilled. The key makes it refuse the program
+ * ("deploy.env may not set …"), also when it reads the order from its state file.
  */
 export const SECRETS_MARK = 'a secret, until this agent is upgraded'
 

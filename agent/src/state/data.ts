@@ -14,7 +14,7 @@ import { folderNameOf } from './state-file.js'
 /** The prefix of deleted folders. It cannot collide, because no deployed role's cluster begins with `_`. */
 const DELETED = '_deleted-'
 
-/** Holds a folder for each data folder that has met `deploy.init`. */
+/** Holds a folder for each data folder on which `deploy.init` was checked or run. */
 const MARKS = '_init'
 
 export class DataFolders {

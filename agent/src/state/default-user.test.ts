@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { allowedUser } from '../permissions/allow-list.js'
-import { withDefaultUser } from './default-user.js'
+import { withDefaultUser } from '../run-agent.js'
 
 let dataDir: string
 beforeEach(async () => {

@@ -20,7 +20,7 @@ import { removeTree } from '../permissions/as-user.js'
 import { roleOfName } from '../permissions/bindings.js'
 import { workFolderOf } from '../permissions/own-files.js'
 import type { Explained, ProcessCause, Program, Report, WantedArtefact } from '../protocol.js'
-import { OTHER } from './causes.js'
+import { OTHER } from '../protocol.js'
 import { keyOf } from './last-good.js'
 import type { Launch, Saved, Started } from './saved-state.js'
 import { folderOf, readStates } from './state-file.js'
@@ -209,7 +209,7 @@ async function linkCopies({ dataDir, allowed }: Migration, states: readonly Save
     }
 }
 
-/** The artefacts that an earlier copy may stand for. Of those with a `version`, that is only the one that ran last. */
+/** The artefacts for which an earlier copy may be reused. Of those with a `version`, only the one that ran last qualifies. */
 function artefactsOf(state: Saved): WantedArtefact[] {
   const { order, started, report } = state
   const wanted = (program: Program): WantedArtefact | [] => wantedBy(program, roleOfName(order.path)) ?? []

@@ -79,7 +79,7 @@ export interface Started {
 export interface PortPast {
   /** The listed address at which it took connections. */
   readonly reachedAt?: string
-  /** The last version (`keyOf`) that took none there, without being at fault. */
+  /** The last version (`keyOf`) that took no connections at that address, and was not reported for it. */
   readonly localVersion?: string
 }
 

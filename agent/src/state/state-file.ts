@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { codeOf, reasonOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Order, Report } from '../protocol.js'
-import { OTHER } from './causes.js'
+import { OTHER } from '../protocol.js'
 import type { Saved } from './saved-state.js'
 
 /** Turns `cluster/role/instance` into the folder name `cluster,role,instance`. */

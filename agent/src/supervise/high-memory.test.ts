@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { HighMemory } from '../protocol.js'
-import { highMemoryOf } from './high-memory.js'
+import { highMemoryOf } from './process-watch.js'
 
 test('high memory is reported from 85 % on, in steps of 5 %, until it is below 75 %', () => {
   let reported: HighMemory | undefined

@@ -3,7 +3,7 @@
 import { limits } from '../limits.js'
 import type { Machine } from '../machine.js'
 import type { JobReport, JobResult, JobRules, ProcessCause } from '../protocol.js'
-import { OTHER } from '../state/causes.js'
+import { OTHER } from '../protocol.js'
 import type { Saved, Stop } from '../state/saved-state.js'
 
 export interface AttemptEnd {

@@ -1,6 +1,6 @@
 /**
- * Finds a port that callers could reach, and now cannot. A port may be on loopback on purpose, as for a health check or
- * a local proxy, so only the instance's earlier processes tell that it is a mistake.
+ * Finds a port that callers could reach before, and cannot reach now. A port may be on loopback on purpose, as for a health check or a local proxy. So it is a
+ * fault only if an earlier process of the instance was reachable there.
  */
 
 import { keyOf } from '../state/last-good.js'
@@ -8,7 +8,7 @@ import type { Launch, PortPast, Saved } from '../state/saved-state.js'
 import { reachOf } from '../system/reach.js'
 import type { TcpListener } from '../system/sockets.js'
 
-/** Returns the fault of a process that is up, and updates `saved.listedPorts`. `tell` gets what is no fault. */
+/** Returns the fault of a process that is up, and updates `saved.listedPorts`. `tell` gets the findings that are not faults. */
 export function judgePorts(
   saved: Pick<Saved, 'listedPorts'>,
   { order, ports, address }: Pick<Launch, 'order' | 'ports' | 'address'>,

@@ -1,12 +1,12 @@
 import type { Child } from '../launch/parent.js'
 import { limits } from '../limits.js'
+import type { HighMemory } from '../protocol.js'
 import type { InstanceProxy } from '../proxy/instance-proxy.js'
 import { SLOT_LOSS, wasCutOff } from '../proxy/slot-guard.js'
 import { noteJoined } from '../state/last-good.js'
 import type { Started } from '../state/saved-state.js'
 import type { Backoff } from './backoff.js'
 import { keepExit } from './exits.js'
-import { highMemoryOf } from './high-memory.js'
 import type { Instance } from './instance.js'
 import type { Job } from './job.js'
 import { type ProcessExit, Running } from './running.js'
@@ -46,7 +46,7 @@ export class ProcessWatch {
       await this.#recogniseSession(running)
       this.#recogniseLifecycle(started)
       await proxy.passSlotOn(running)
-      // An order that came meanwhile may name a new session of this very process. Unrecognised, it counts as a rival.
+      // A newer order may name a new session of this same process. It must be recognised first, or it would count as another process.
       if (saved.order.holder?.session !== holder?.session) continue
       this.#killIfStopHangs(running)
       const stop = reasonToStop(saved, host, running, proxy.session) ?? this.#job.reasonToStop(running.ageMs)
@@ -187,4 +187,19 @@ export class ProcessWatch {
     } else if (isDone) instance.setState('done', '', { ...gone, exits })
     else instance.setState('backoff', last, { ...gone, exits, restarts: report.restarts + 1 })
   }
+}
+
+/**
+ * Returns what to report about a process that may be close to its memory limit. It returns `reported` itself after a
+ * small change, because each report costs the keepers a write.
+ */
+export function highMemoryOf(
+  reported: HighMemory | undefined,
+  usedBytes: number,
+  limitBytes: number | undefined,
+): HighMemory | undefined {
+  const fromShare = reported ? limits.highMemoryEndShare : limits.highMemoryShare
+  if (limitBytes === undefined || usedBytes < fromShare * limitBytes) return undefined
+  const isSame = reported && Math.abs(usedBytes - reported.usedBytes) < limits.highMemoryStepShare * limitBytes
+  return isSame ? reported : { usedBytes: Math.round(usedBytes), limitBytes }
 }

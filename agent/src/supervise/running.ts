@@ -89,7 +89,7 @@ export class Running {
     this.started = started
     this.tree = machine.treeOf(started.id, started.launch.marker)
     this.#hasLiveParent = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
-    // The monotonic clock begins anew at a boot, which a living process has not seen.
+    // The monotonic clock restarts at a boot. A process that is alive was started in this boot.
     const isSameBoot = child !== undefined || machine.proc.isAlive(started.id)
     const byWallMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
     this.#beganMs = isSameBoot ? started.monotonicMs : byWallMs
@@ -109,7 +109,7 @@ export class Running {
     })
     void this.ended.then(unwatch)
     if (!this.#hasEnded()) return
-    // In the same boot, as in a container, the sign is that its parent shell has ended with it and with the agent.
+    // Without a reboot, as in a container, a missing exit code shows that the parent shell ended together with the agent.
     this.#hasEndedWithHost = started.id.bootId !== machine.proc.bootId || !machine.readEnding(started)
     this.#end()
   }

@@ -5,7 +5,7 @@ import type { Stop } from '../state/saved-state.js'
 import type { Instance } from './instance.js'
 import type { Running } from './running.js'
 
-/** True while callers know a program without the SDK only by the session of an earlier agent, which cannot drain. */
+/** True if the stop must wait, because the program's session is still that of an earlier agent, which cannot drain it. */
 export function defersStop({ host, saved }: Instance, running: Running, stop: Stop): boolean {
   const { holder, want, hasSlots } = saved.order
   const { started, ageMs } = running

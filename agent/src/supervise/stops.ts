@@ -5,8 +5,8 @@ import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import type { Machine } from '../machine.js'
 import type { Explained, Holder, RunState } from '../protocol.js'
+import { OTHER } from '../protocol.js'
 import type { ProxySession } from '../proxy/proxy.js'
-import { OTHER } from '../state/causes.js'
 import type { Saved, Stop } from '../state/saved-state.js'
 import type { Running } from './running.js'
 
@@ -47,9 +47,9 @@ function otherHolder(
   { order: { holder }, session, report }: Saved,
   { hostname, pid, proc }: Machine,
 ): Holder | undefined {
-  // The holder is no rival if it is the session of the agent's current or last process.
+  // The session of the agent's current or last process does not count.
   if (!holder || holder.session === session || holder.session === report.ended?.session) return undefined
-  // A holder on this machine is no rival if it is the agent itself, or if its process has exited.
+  // Neither does a holder on this machine that is the agent itself, or whose process has exited.
   return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
 }
 

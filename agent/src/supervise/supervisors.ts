@@ -52,7 +52,7 @@ export class Supervisors {
     const saved = known?.saved ?? newState(bare, this.#host.machine.wallMs())
     const order = withSealedSecrets(sent, saved)
     const supervisor = known ?? this.add(saved)
-    // Keepers that were restored or set back may name an old session as holder. With '', it counts as no rival.
+    // Keepers that were restored or set back may name an old session as holder. The session '' keeps that from stopping the process.
     const isFormer = saved.sessions?.slice(1).includes(order.holder?.session ?? '')
     if (saved.session && (isFormer || order.storeEpoch !== saved.order.storeEpoch)) saved.session = ''
     supervisor.follow(order)

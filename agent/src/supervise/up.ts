@@ -2,13 +2,12 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Host } from '../host.js'
-import { needsProxy, upTargetOf } from '../launch/launch.js'
+import { mustAnswer, needsProxy, upTargetOf } from '../launch/launch.js'
 import { limits } from '../limits.js'
 import { withNewKeys } from '../proxy/new-keys.js'
 import { Prober, type ProbeTarget, probe } from '../proxy/probe.js'
 import type { ProxySession } from '../proxy/proxy.js'
 import type { Saved, Started } from '../state/saved-state.js'
-import { mustAnswer } from './holder.js'
 import type { Instance } from './instance.js'
 import { judgePorts } from './listed-ports.js'
 import type { Running } from './running.js'
@@ -57,7 +56,7 @@ export class UpWatch {
     this.#probe(undefined)
   }
 
-  /** Judges the listed ports by sockets that were read at most `ageMs` ago, and schedules the next check. */
+  /** Checks the listed ports against a socket list that is at most `ageMs` old, and schedules the next check. */
   async #portsFault({ started: { launch }, ageMs: runMs }: Running, ageMs?: number): Promise<string | undefined> {
     const { host, saved, file } = this.#instance
     if (Object.keys(launch.ports).length === 0) return undefined
