@@ -23,7 +23,7 @@ export type {
 } from './config.js'
 export type { CommandOptions } from './control/commands.js'
 export { choosable, chooseAmong, holderOf, scattered, slotOf } from './control/pick.js'
-export type { SlotHolding } from './control/slot-holding.js'
+export type { SlotHolding } from './control/role-policy.js'
 export type {
   Answer,
   Ask,

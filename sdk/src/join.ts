@@ -219,7 +219,7 @@ interface JoinedOptions {
   readonly signal: AbortSignal | undefined
   /** An earlier run has joined these keepers, so there are last good values to start from. */
   readonly hasJoined: boolean
-  /** An agent joins for its program. It takes keepers that are too old for absent ones, so that the program runs on. */
+  /** True if an agent joins for its program. Keepers that are too old then count as absent, so that the program keeps running. */
   readonly isAgents: boolean
   readonly log: Logger
   readonly runtime: Runtime

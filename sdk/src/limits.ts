@@ -41,7 +41,7 @@ export const limits = {
   upAfterStartMs: 1_000,
   /** A process that does not call `run` is up this long after its first callbacks. */
   upWithoutRunMs: 2_000,
-  /** The report of a new value waits for the start during this share of the role's `start` time. */
+  /** The report of a new value waits for the start for at most this share of the role's `start` time. */
   reportWithinStartShare: 0.75,
   /** The longest that an `initial` callback waits for a write of the last-good file. */
   catchUpMsMax: 2_000,
@@ -119,7 +119,7 @@ export const limits = {
   /** How long a lead waits for the samples of its workers. One that misses more in a row is unhealthy. */
   workerAnswerMs: 500,
   workerUnansweredMax: 1,
-  /** The time in which crashes of workers add up, and that after the last in which their instance stays unhealthy. */
+  /** Crashes of workers within this time add up. Their instance stays unhealthy for `workerRecoveryMs` after the last one. */
   workerCrashesMs: 60_000,
   workerRecoveryMs: 10_000,
   ttlMsMax: 3_600_000,
@@ -154,10 +154,10 @@ export const limits = {
   metricWaitMs: 1_000,
   /** The interval between the totals of a role's `errors`. */
   countEveryMs: 5_000,
-  /** In so many of those intervals, a scrape is repeated so often, to see whether workers share their counters. */
+  /** For this many intervals each scrape is repeated `rereads` times, to see whether workers share their counters. */
   rereadRounds: 3,
   rereads: 10,
-  /** A heartbeat that comes after this share of either interval is in time for its report. */
+  /** A report is sent with the first heartbeat after this share of its interval. */
   earlyReportShare: 0.9,
   /** The timeout for the text of the program's Prometheus metrics. */
   metricsTextMs: 4_000,
@@ -168,10 +168,10 @@ export const limits = {
   profileSecondsMax: 60,
   /** How long a profile that nobody asked for may pause the process. */
   profilePauseMsMax: 100,
-  /** For such a profile, a process with less memory reads only so many bytes of scripts and their source maps. */
+  /** For such a profile, a process with less resident memory reads at most `unaskedMapBytesMax` of scripts and source maps. */
   largeMapsResidentBytesMin: 180 * 1024 * 1024,
   unaskedMapBytesMax: 2 * 1024 * 1024,
-  /** Reading source maps blocks the process for so long at a time, and ends after `sourceMapMs`. */
+  /** Reading source maps blocks the process for at most this long at a time, and ends after `sourceMapMs`. */
   sourceMapSliceMs: 20,
   sourceMapMs: 10_000,
   profilePartBytesMin: 48 * 1024,

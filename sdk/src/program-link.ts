@@ -1,6 +1,6 @@
 import { checkName } from './arguments.js'
+import type { SlotHolding } from './control/role-policy.js'
 import { slotEndsAtMs, stopEndsAtMs } from './control/role-policy.js'
-import type { SlotHolding } from './control/slot-holding.js'
 import type { Instance, Omission } from './control/types.js'
 import type { ClientUse } from './core/client-use.js'
 import { type ConfigReader, type FedConfig, type FedConfigs, fedOf, type Taken } from './core/feed.js'
@@ -14,9 +14,9 @@ export interface ProgramRole {
   isReceived(): boolean
   /** Returns a function that removes the listener. */
   onChange(listener: () => void): () => void
-  /** Names the instances that the program may still call. Their drains wait until a later call lacks them. */
+  /** Names the instances that the program may still call. Their drains wait until a later call omits them. */
   use(names: readonly string[]): void
-  /** Names the instances that the files leave out. They have the problem `unlisted` until a later call lacks them. */
+  /** Names the instances that the files leave out. They have the problem `unlisted` until a later call omits them. */
   omit?(omissions: readonly Omission[]): void
 }
 
@@ -41,7 +41,7 @@ export interface ProgramLink {
    * resolves. `trouble` is the error that keeps the program from getting them.
    */
   feed(names: readonly string[], reader: ConfigReader): { readonly trouble: unknown }
-  /** Reports how the program has fared with the configs that it had applied, after a later change of its files. */
+  /** Reports the outcome of a later change of the program's files, for configs that it had already applied. */
   fared(configs: FedConfigs, outcome: Taken | Error): void
   /** Follows a role for the program's files. It rejects as `Keeper.discover` does. */
   follow(role: string): Promise<ProgramRole>

@@ -1,4 +1,4 @@
-import { unlessAborted } from './core/unless-aborted.js'
+import { unlessAborted } from './core/timeouts.js'
 import type { KeeperParts } from './keeper-parts.js'
 import type { ResolvedOptions } from './options.js'
 

@@ -5,17 +5,11 @@ import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Instance, Labels } from './types.js'
 
-/** What a process tells its callers, and may change while it runs. A part that it has not set is absent. */
+/** The data that a process shows its callers, and may change while it runs. A part that it has not set is absent. */
 export type Advert = Pick<Instance, 'metadata' | 'weight'>
 
-/** The advert of a message. It leaves out empty metadata, because the wire does not tell that from none. */
-export const advertOf = ({
-  metadata = {},
-  weight,
-}: {
-  readonly metadata?: Labels | undefined
-  readonly weight?: number | undefined
-}): Advert => ({
+/** The advert of a message. Empty metadata is left out, because the wire encodes it as no metadata. */
+export const advertOf = ({ metadata = {}, weight }: { [Key in keyof Advert]?: Advert[Key] | undefined }): Advert => ({
   ...(Object.keys(metadata).length > 0 && { metadata }),
   ...(weight !== undefined && { weight }),
 })

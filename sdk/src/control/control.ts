@@ -42,7 +42,7 @@ export interface ControlDeps
   readonly hidden?: ((signal: AbortSignal) => Promise<unknown>) | undefined
 }
 
-type Scheduled = 'news' | 'passing state'
+type Scheduled = 'change' | 'passing state'
 
 const statesOfJoin: ReadonlySet<LifeState> = new Set(['standby', 'starting'])
 
@@ -66,7 +66,7 @@ export class Control {
   readonly hiding: Hiding
   readonly #deps: ControlDeps
   #live = false
-  /** What the report has to say that goes out at the end of this turn. */
+  /** Why a report is scheduled for the end of this turn of the event loop. */
   #scheduled: Scheduled | undefined
   #reportedState: LifeState = 'joined'
   /** The JSON of the command list that was last reported on this stream. */
@@ -130,7 +130,7 @@ export class Control {
         else deps.follow(state === 'joined' || state === 'starting' ? state : 'running')
         // A process that joins usually passes these states in one turn of the event loop, and reports only the last.
         const isPassing = this.#reportedState === 'joined' && statesOfJoin.has(state) && reason === ''
-        if (isPassing && !this.isHolding && this.#scheduled !== 'news') this.#reportLifecycleSoon('passing state')
+        if (isPassing && !this.isHolding && this.#scheduled !== 'change') this.#reportLifecycleSoon('passing state')
         else this.#reportLifecycle()
       },
       healthHang: () => this.#health?.hang,
@@ -278,7 +278,7 @@ export class Control {
     this.#deps.calls.close(error)
   }
 
-  /** In other states the keepers ignore the series, and a supervisor may have no program to ask. */
+  /** In other states the keepers ignore the series, and a supervisor may have no program to scrape. */
   get #isWorking(): boolean {
     return this.#reportedState === 'active' || this.#reportedState === 'joined'
   }
@@ -288,7 +288,7 @@ export class Control {
     return { ...(await this.metrics.read()), ...this.shares.readings, ...(await selected) }
   }
 
-  #reportLifecycleSoon(what: Scheduled = 'news'): void {
+  #reportLifecycleSoon(what: Scheduled = 'change'): void {
     if (!this.#scheduled) this.#deps.runtime.defer(() => this.#scheduled && this.#reportLifecycle())
     this.#scheduled = what
   }

@@ -9,7 +9,7 @@ import { policyOf, type RolePolicy, slotEndsAtMs } from './role-policy.js'
 export type Goal =
   { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: SlotAssignment }
 
-/** What the keepers want of this process. */
+/** The keepers' orders for this process. */
 type Orders =
   | { readonly name: 'awaited' }
   /** No assignment will come, because no keeper answers. */

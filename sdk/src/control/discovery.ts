@@ -89,7 +89,7 @@ export class Discovery {
     const shouldSave = followed.list.update(presence)
     // `more` means that further frames complete the list.
     if (presence.more) return
-    // A keeper ignores the names in use that it does not list, so it gets them again when a kept one has returned.
+    // A keeper ignores names in use that are not on its list. So they are sent again when a kept instance is back on it.
     if (followed.list.keptCount < keptCount && followed.inUse.length > 0) this.#follow(followed)
     endWaits(followed)
     if (!hasList(followed)) this.#deps.goodChanged()
@@ -174,7 +174,7 @@ export class Discovery {
     if (!followed) return
     followed.inUse = names
     if (this.#live) this.#follow(followed)
-    // A start without keepers renders the saved list, so that save does not wait.
+    // A start without keepers renders the saved list, so this save is not throttled.
     this.#deps.goodChanged()
   }
 

@@ -56,7 +56,7 @@ export class HealthCheck {
     return this.hang ?? this.#period?.fault ?? ''
   }
 
-  /** The fault of a call that has outlasted both its timeout and its period. The process is probably deadlocked. */
+  /** The fault of a call that has timed out, and still runs after its period has ended. The process is probably deadlocked. */
   get hang(): string | undefined {
     const pending = this.#pending
     return pending?.isOverdue && pending.period !== this.#period ? OVERDUE : undefined

@@ -13,7 +13,7 @@ interface HidingDeps {
 /** The wait before a drain, until no process picks this one any more. It outlasts a move to another keeper. */
 export class Hiding {
   readonly #deps: HidingDeps
-  /** When the wait ends for want of a keeper: never while there is a stream, and at once before the first one. */
+  /** When the wait ends because no keeper is connected: never while there is a stream, and at once before the first stream. */
   #outageAtMs = -Infinity
   #reschedule: (() => void) | undefined
 

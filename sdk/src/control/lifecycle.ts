@@ -89,7 +89,7 @@ export class Lifecycle {
       state: reportedStateOf(state),
       epoch: activationOf(state) ? (this.slot?.epoch ?? 0) : this.#desired.lostEpoch,
       needsSlot: this.#desired.needsSlot,
-      // Keepers give a slot last to a standby with a reason, and take none from an unhealthy holder for it.
+      // Keepers prefer standbys without a reason. They do not take a slot from an unhealthy holder for a standby with one.
       reason: cutReason(('reason' in state && state.reason) || (hang ?? '')),
       hang,
     }
@@ -148,7 +148,7 @@ export class Lifecycle {
     await this.#deps.endCommands()
   }
 
-  /** The program that this session stands for has ended. A drain has nothing to save, and would delay its next start. */
+  /** Records that the supervised program has ended. A drain is then useless, and would delay its next start. */
   programEnded(): void {
     this.#hasProgramEnded = true
     this.#interrupt()
@@ -213,7 +213,7 @@ export class Lifecycle {
       state.drain.abort(desired.abortReason(this.slot))
   }
 
-  /** Takes one step after another, until the process is where its goal wants it or must wait. */
+  /** Runs steps until the process has reached its goal, or must wait. */
   async #reconcile(): Promise<void> {
     this.#isReconciling = true
     for (let step = this.#nextStep(); step; step = this.#nextStep()) await step

@@ -1,5 +1,5 @@
 import type { Calls } from '../core/calls.js'
-import { unlessAborted } from '../core/unless-aborted.js'
+import { unlessAborted } from '../core/timeouts.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
 import { Hold, type SessionLease } from './hold.js'

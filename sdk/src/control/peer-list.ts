@@ -63,7 +63,7 @@ export class PeerList {
     return this.#shown().map(({ instance }) => instance)
   }
 
-  /** How many instances are listed although the keepers have not heard of them since their restore. */
+  /** How many instances are still listed although they have not reported to the keepers since a restore. */
   get keptCount(): number {
     return this.#kept?.size ?? 0
   }

@@ -52,7 +52,7 @@ export const holderOf = (instances: readonly Instance[], slot: number): Instance
 export const slotOf = (key: string, slots: number): number =>
   Math.floor((mix(hash(key) ^ 0x5bd1e995) / 2 ** 32) * slots)
 
-/** Picks from a list that never changes. It computes what does not depend on the question once, at the first use. */
+/** Picks from a list that never changes. Data that is the same for all picks is computed once, at its first use. */
 export class Picker {
   readonly instances: readonly Instance[]
   #holders: ReadonlyMap<number, Instance> | undefined

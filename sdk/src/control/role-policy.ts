@@ -1,6 +1,7 @@
 import type { Assignment__Output } from '@keeper/proto/wire'
 import { limits } from '../limits.js'
 import type { SessionLease } from './hold.js'
+import type { Slot } from './types.js'
 
 /** The lifecycle settings from a role file. The last-good file keeps them for a start without keepers. */
 export type RolePolicy = Pick<Assignment__Output, 'hasSlots' | 'keepWhenCutOff' | 'startMs' | 'drainMs' | 'stopMs'>
@@ -34,4 +35,17 @@ export const stopEndsAtMs = ({ aliveUntilMs, ttlMs }: SessionLease): number =>
 export function slotEndsAtMs(lease: SessionLease, { keepWhenCutOff, stopMs }: RolePolicy): number {
   const fits = !keepWhenCutOff && stopMs <= lease.ttlMs * limits.cutOffStopShareMax
   return fits ? Math.min(lease.aliveUntilMs, stopEndsAtMs(lease) - stopMs) : lease.aliveUntilMs
+}
+
+/** A held slot with its session. A restarted supervisor uses it to keep the slot for a program that still runs. */
+export interface SlotHolding {
+  /** The random id of the process run that took the slot. */
+  readonly incarnation: string
+  /** Without `session` the process opens a new one, and claims the slot by its incarnation and epoch. */
+  readonly session?: { readonly id: string; readonly secret: string; readonly attempts: number }
+  readonly ttlMs: number
+  /** How long ago the newest confirmed heartbeat was sent. */
+  readonly confirmedAgoMs: number
+  readonly slot: Pick<Slot, 'number' | 'epoch' | 'of'>
+  readonly policy: RolePolicy
 }

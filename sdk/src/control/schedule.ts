@@ -14,6 +14,8 @@ const fields = [
   { name: 'day of the week', least: 0, most: 7, words: ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'] },
 ] as const
 
+type Field = (typeof fields)[number]
+
 const daysOfMonth = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
 /** Throws E_INVALID_ARGUMENT for an invalid five-field cron expression, and for a date that never occurs. */
@@ -31,11 +33,7 @@ export function checkCron(cron: unknown): asserts cron is string {
     throw invalidArgument(`cron ${shown(cron)}: this date never comes`)
 }
 
-function numbersOf(
-  cron: string,
-  text: string,
-  { name, least: min, most: max, words: aliases }: (typeof fields)[number],
-): number[] {
+function numbersOf(cron: string, text: string, { name, least: min, most: max, words }: Field): number[] {
   const fail = (part: string) =>
     invalidArgument(
       `cron ${shown(cron)}: "${part}" is no ${name}: expected ${min} to ${max}, *, a range, a list or a step`,
@@ -43,7 +41,7 @@ function numbersOf(
   return text.split(',').flatMap((part) => {
     const [, from = '', to, step] = /^(\*|\w+)(?:-(\w+))?(?:\/(\d+))?$/.exec(part) ?? []
     const numberOf = (word: string): number => {
-      const at = (aliases as readonly string[]).indexOf(word.toLowerCase())
+      const at = (words as readonly string[]).indexOf(word.toLowerCase())
       const number = word !== '' && at >= 0 ? at : /^\d{1,2}$/.test(word) ? Number(word) : Number.NaN
       if (!(number >= min && number <= max)) throw fail(part)
       return number

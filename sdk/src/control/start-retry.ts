@@ -32,7 +32,7 @@ export class StartRetry {
       this.#firstAtMs = nowMs
     }
     const doubledMs = retryDelayMs(this.#failures)
-    // A rollout goes back at that limit, so one attempt comes shortly before it.
+    // A rollout is reverted at that limit, so one attempt is made shortly before it.
     const untilLastMs = this.#firstAtMs + startMs * limits.lastStartRetryShare - nowMs
     const delayMs = untilLastMs >= limits.retryFirstMs ? Math.min(doubledMs, untilLastMs) : doubledMs
     this.#failures++

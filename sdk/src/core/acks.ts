@@ -1,4 +1,4 @@
-/** Tells the keepers how pushes and values have fared. */
+/** Sends the acks for pushes and values. */
 
 import { cutReason } from '../errors.js'
 import { type Position, type Reported, wireState, withinFrame } from './config-version.js'
@@ -8,7 +8,7 @@ import type { FeedDeps } from './feed.js'
 export class Acks {
   readonly #deps: FeedDeps
   readonly #open = new Set<number>()
-  /** The keeper of a later stream knows no earlier push, so the ack of one must list all its configs. */
+  /** Counts the lost streams. A new keeper does not know an earlier push, so the ack for that push must list all its configs. */
   lostStreams = 0
 
   constructor(deps: FeedDeps) {
@@ -16,8 +16,8 @@ export class Acks {
   }
 
   /**
-   * A push of this revision gets its outcome later. The keeper would take the outcome of any other push of that
-   * revision for that one, so their acks say `received`, and must list all their configs.
+   * Marks a revision whose push is acked later. Acks for other pushes of that revision then say `received` and list all their configs, because the keeper would
+   * mistake any other state for the outcome of the open push.
    */
   leaveOpen(revision: number): void {
     this.#open.add(revision)

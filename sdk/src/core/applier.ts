@@ -63,7 +63,7 @@ export class Applier {
 
   #applyOrAckAgain(position: Position, subscribed: readonly ConfigChange__Output[]): void {
     const fresh = subscribed.filter((change) => isLater(positionOf(change, position), this.#entryOf(change)?.held))
-    // The keeper must learn of values from a greater epoch, which no hello names, or it counts their changes as applied.
+    // No hello lists values from a greater epoch. The keeper must learn of them, or it would count their changes as applied.
     const ahead = subscribed
       .flatMap((change) => this.#entryOf(change) ?? [])
       .filter(({ held }) => held && held.storeEpoch > position.storeEpoch)
@@ -131,7 +131,7 @@ export class Applier {
       this.swapper.swap(position, prepared, false)
       const waiting = prepared.filter(({ entry, held }) => held && entry.reported === 'received' && !entry.onFed)
       this.acks.values(waiting.map(({ entry }) => entry))
-      // The keeper takes the ack of a removal only for a push, which a new subscription brings.
+      // The keeper accepts the ack of a removal only after a push, so a new subscription requests one.
       for (const { entry, held } of prepared) if (!held) configs.resubscribe(entry)
     }
     if (changes.length > 0) this.#offer(changes, position, swap, () => {})
@@ -139,8 +139,8 @@ export class Applier {
   }
 
   /**
-   * The files of a program are checked as a set. So a change that was refused alone, such as a certificate without its
-   * key, is tried again with each change of another file. If they fail together, that change is tried alone.
+   * The files of a program are checked as a set. So a change that was refused alone, such as a certificate without its key, is tried again with each change of
+   * another file. If they fail together, the new change is tried alone.
    */
   #offer(
     changes: readonly ConfigChange__Output[],

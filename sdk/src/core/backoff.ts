@@ -3,7 +3,7 @@ import { limits } from '../limits.js'
 /** Full jitter: a delay from 0 to twice the mean, so that clients do not retry together. `unit` is in [0, 1). */
 export const jittered = (meanMs: number, unit: number): number => unit * 2 * meanMs
 
-/** The pause before the program gets another attempt, after so many earlier pauses. */
+/** The pause before a callback is called again, after `pauses` earlier pauses. */
 export const retryDelayMs = (pauses: number): number => Math.min(limits.retryMsMax, limits.retryFirstMs * 2 ** pauses)
 
 /**

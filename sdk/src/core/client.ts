@@ -187,7 +187,7 @@ export class Client {
     listener.enqueue(round, swapper.track(withValue))
     const reopened = swapper.probations.reopen(withValue)
     const call = (): void => this.#deps.runtime.defer(() => listener.drain())
-    // The callback may end the process, so the file must lose the value first.
+    // The value must leave the last-good file first, because the callback may crash the process.
     if (this.#deps.catchUp) this.#deps.catchUp(reopened, call)
     else call()
   }
@@ -255,7 +255,7 @@ export class Client {
     })
   }
 
-  /** A keeper asks for a receipt to tell a process that a push has hung from one that is cut off. */
+  /** A keeper asks for a receipt, so that it can tell a process that hangs in a push from one that is disconnected. */
   #sendReceipt(push: Push__Output): boolean {
     const isSent = push.changes.some(({ wantsReceipt }) => wantsReceipt) && this.applier.announce(push)
     if (isSent) this.#outbox.flush()

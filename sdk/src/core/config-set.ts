@@ -212,7 +212,7 @@ export class ConfigSet {
     for (const entry of this.#entries.values()) this.adoptGood(entry)
   }
 
-  /** From here on, an outage of the keepers gives no config its last good value. */
+  /** After this call, no config gets its last good value during an outage of the keepers. */
   awaitKeepers(): void {
     this.#awaitsKeepers = true
     this.#isDisconnected = false
@@ -251,7 +251,7 @@ export class ConfigSet {
     if (typeof failure === 'string') this.#deps.log.warn({ failure }, `a config callback failed: ${failure}`)
   }
 
-  /** Keeps a value for the last-good file. It drops the one that was let go first when the file has no room for it. */
+  /** Keeps an unsubscribed value for the last-good file. If the file is full, the value that was unsubscribed first is dropped. */
   #keepUnwanted(good: SavedVersion): void {
     this.#good.delete(good.name)
     this.#good.set(good.name, good)

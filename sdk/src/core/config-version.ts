@@ -22,7 +22,7 @@ export interface ConfigVersion {
   readonly syntax?: string
 }
 
-/** Says that the program has refused the change of this revision, only for the sake of another config of its set. */
+/** Records that the change of this revision was refused only because of `culprit`, another config of its change set. */
 export interface RefusedWith {
   readonly revision: number
   readonly culprit: string
@@ -30,7 +30,7 @@ export interface RefusedWith {
 
 /** A last good value. */
 export interface SavedVersion extends ConfigVersion {
-  /** No process has been up with all its keys. */
+  /** True until a process has been up with all keys of this value. */
   readonly isUntried?: true | undefined
   readonly refusedWith?: RefusedWith | undefined
 }

@@ -79,7 +79,7 @@ export class Entry {
   parts: readonly string[] | undefined
   /** The value from before the first change that came with start-only rules. */
   #first: ConfigVersion | undefined
-  /** The keys that differed at a `start`. The program may have read either value, so none is known to be in use. */
+  /** The keys that differed at a `start`. The program may have read either value, so they stay in `restartFor`. */
   #uncertain: readonly string[] = []
 
   constructor(name: string, saved: SavedVersion | undefined) {
@@ -146,7 +146,7 @@ export class Entry {
     this.claimed = this.reported
     if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
     const good = this.acceptableGood()
-    // Another program has not applied a value that a `Feed` has yet to deliver, nor this one a value that is new to its start.
+    // The value is not applied yet if a `Feed` must still deliver it, or if the instance has never been up with it.
     const state = this.onFed || this.isNew(good) ? 'received' : 'applied'
     this.claimed = state
     return good && isOfThisCluster(good) ? heldConfig(this.name, good, state, '', nowMs) : undefined

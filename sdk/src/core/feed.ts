@@ -41,9 +41,9 @@ export interface FeedContext {
 }
 
 /**
- * How the program got its values: it confirmed them (`applied`), its files were `written`, or it was also `signalled`.
- * Keepers count all three as applied, and show which it was. With the other two the values are not good yet: `standby`
- * has no process, which counts as applied too, and the process of `unread` needs a restart.
+ * How the program got its values: it confirmed them (`applied`), its files were `written`, or it was also `signalled`. Keepers count all three as applied, and
+ * show which it was. The other two states do not make the values last good ones. `standby` means that no process runs, and counts as applied too. `unread`
+ * means that the process needs a restart.
  */
 export type Taken = 'applied' | 'written' | 'signalled' | 'standby' | 'unread'
 
@@ -159,10 +159,10 @@ export class Feed {
       .catch((error: unknown) => this.#deps.log.warn({ error }, `a push is dropped: ${messageOf(error)}`))
   }
 
-  /** As `ProgramLink.fared`. It says nothing about a config that has a newer value, or has refused one. */
+  /** As `ProgramLink.fared`. It skips a config that has a newer value, or has refused one. */
   fared(configs: FedConfigs, outcome: Taken | Error): void {
     const isCurrent = ({ name, held }: Entry): boolean => held?.hash === configs[name]?.hash
-    // The program has taken the values after all, which had failed at first.
+    // The program has now applied values that had failed before.
     if (this.#failure && !(outcome instanceof Error) && this.#entries.every(isCurrent)) {
       this.#failure = undefined
       this.#succeeded(outcome)
@@ -239,10 +239,10 @@ export class Feed {
     const configs = this.#configs(({ held }) => held)
     if (signal.aborted || !configs || !this.#reader) return
     const firsts = this.#entries.filter((entry) => !entry.good)
-    // A first value has no better one, and lets the program start again without keepers.
+    // A first value is saved at once, because there is no better one for a start without keepers.
     if (firsts.length > 0) this.#deps.goodChanged()
     for (const entry of firsts) entry.good = entry.held
-    // Only some configs may have an earlier value. The others complete its set.
+    // A config without an earlier value contributes its first one to the good set.
     const good = firsts.length < this.#entries.length ? this.#configs((entry) => entry.good) : undefined
     try {
       const taken = await this.#reader.apply(configs, { revision: this.#revision, signal, good })
@@ -285,14 +285,14 @@ export class Feed {
     const revision = this.#revision
     this.#failure = error
     this.#deps.log.warn({ revision, reason }, `config r${revision} ${state}: ${reason}`)
-    // These values were put back.
+    // The earlier values, if their files were restored.
     const runs = this.#reader?.runs?.()
     const atUnixMs = this.#deps.runtime.wallMs()
     const isChanged = ({ name, held }: Entry): boolean => runs?.[name]?.hash !== held?.hash
     const hasChanged = [...this.#unapplied].some(isChanged)
     for (const entry of this.#unapplied) {
       const running = runs?.[entry.name]
-      // A new session delivers all configs again. Those that the program runs have no part in the failure.
+      // A new session delivers all configs again. Those that the program already runs did not cause the failure.
       if (hasChanged && !isChanged(entry)) entry.report('applied', '', atUnixMs)
       else entry.report(state, reason, atUnixMs)
       entry.running =

@@ -16,17 +16,14 @@ export class Inbox {
     else handle()
   }
 
-  /**
-   * Finishes the current event, and handles the later ones, at `resume`. A socket that takes nothing holds them up only
-   * until the end of the tick.
-   */
+  /** Calls `finish`, and handles later events, at `resume`. If the socket is blocked, they wait only until the end of the tick. */
   afterSending(finish: () => void): void {
     this.#waiting.unshift(finish)
     this.#paused = finish
     this.#runtime.defer(() => this.#paused === finish && this.resume())
   }
 
-  /** Call it when the socket has what was sent. */
+  /** Call it when the sent frames have reached the socket. */
   resume(): void {
     this.#paused = undefined
     while (!this.#paused && this.#waiting.length > 0) this.#waiting.shift()?.()

@@ -57,7 +57,7 @@ export class Listener {
   concerns(round: Round): Round | undefined {
     if (this.#state !== 'open') return undefined
     const relevant = [...round.changes].filter(
-      ([name, change]) => this.names.has(name) && (this.#isNews(change) || (!change.removed && this.owes(name))),
+      ([name, change]) => this.names.has(name) && (this.#needsCall(change) || (!change.removed && this.owes(name))),
     )
     return relevant.length > 0 ? { revision: round.revision, changes: new Map(relevant) } : undefined
   }
@@ -93,7 +93,7 @@ export class Listener {
     if (this.#running || !pending) return
     this.#pending = undefined
     const round = this.#unfinished ? mergeRounds(this.#unfinished, pending.round) : pending.round
-    if ([...round.changes.values()].some((change) => this.#isNews(change))) this.#run(round, pending.done)
+    if ([...round.changes.values()].some((change) => this.#needsCall(change))) this.#run(round, pending.done)
     else settle(pending.done, undefined)
   }
 
@@ -105,11 +105,11 @@ export class Listener {
     else this.#release(undefined)
   }
 
-  #isNews(change: Change): boolean {
+  #needsCall(change: Change): boolean {
     return change.valueChanged || !(this.#valuesOnly || change.revisionOnly)
   }
 
-  /** Drops the values of a closed listener. The changes that wait share the outcome of its last run. */
+  /** Drops the values of a closed listener. Queued changes get the outcome of its last run. */
   #release(outcome: Outcome): void {
     const waiting = this.#pending?.done ?? []
     this.#pending = undefined
@@ -120,7 +120,7 @@ export class Listener {
   #outcomeOf(error: unknown, signal: AbortSignal): Outcome {
     if (this.#state === 'left') return GIVEN_UP
     if (this.#state === 'removed') return `the callback was removed before it completed: ${messageOf(error)}`
-    // A run that was overtaken has not failed. No ack covers its values, because all of them are replaced.
+    // A superseded run has not failed. No ack covers its values, because all of them are replaced.
     return signal.aborted ? undefined : messageOf(error)
   }
 
@@ -152,7 +152,7 @@ export class Listener {
     const running = this.#running
     const isReplaced = ([name, change]: [string, Change]): boolean => {
       const newer = round.changes.get(name)
-      return newer !== undefined && (change.valueChanged ? newer.valueChanged : this.#isNews(newer))
+      return newer !== undefined && (change.valueChanged ? newer.valueChanged : this.#needsCall(newer))
     }
     if (!running || ![...running.round.changes].every(isReplaced)) return
     running.controller.abort(new DOMException(`overtaken by revision ${round.revision}`, 'AbortError'))

@@ -67,7 +67,7 @@ export class Silences {
     this.#timedOutAtMs = nowMs
   }
 
-  /** Takes back the last timeout if the next keeper responded quickly, because then only one keeper was in trouble. */
+  /** Uncounts the last timeout if the next keeper responded quickly, because then only one keeper was in trouble. */
   welcomed(nowMs: number): void {
     const timedOutAtMs = this.#timedOutAtMs
     this.#timedOutAtMs = undefined

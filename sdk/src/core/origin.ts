@@ -1,4 +1,4 @@
-/** Decides whether last good values fit this run: they belong to one keeper cluster, and to some of the labels. */
+/** Decides whether last good values fit this run. They depend on one keeper cluster, and on some of the labels. */
 
 import { type ConfigSelectors__Output, toSafe, type Welcome__Output } from '@keeper/proto/wire'
 import type { Logger } from '../logger.js'
@@ -51,7 +51,7 @@ export class OriginTracker {
     this.#released = { endpoints: [endpoint], storeEpoch }
   }
 
-  /** Returns true if what the process remembers is of another keeper cluster. */
+  /** Returns true if the remembered values belong to another keeper cluster. */
   welcomed(welcome: Welcome__Output): boolean {
     const { clusterId } = welcome
     const before = this.#keepers ?? this.#released

@@ -1,6 +1,7 @@
 import type { Ack, RequestBatch } from '@keeper/proto/wire'
+import { roughSize } from '@keeper/proto/wire'
+import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import { framesOf } from './ack-frames.js'
 import type { Session } from './session.js'
 import type { Subscriptions } from './subscriptions.js'
 
@@ -49,4 +50,21 @@ export class Outbox {
     for (const acks of framesOf(this.#acks.splice(0))) send({ acks: { acks } })
     for (const requests of takeRequests()) send({ requests })
   }
+}
+
+const acksPerFrame = 64
+
+function* framesOf(acks: readonly Ack[]): Generator<Ack[]> {
+  let [frame, bytes]: [Ack[], number] = [[], 0]
+  for (const ack of acks) {
+    const size = roughSize(ack)
+    if (frame.length === acksPerFrame || (frame.length > 0 && bytes + size > limits.sentFrameBytes)) {
+      yield frame
+      frame = []
+      bytes = 0
+    }
+    frame.push(ack)
+    bytes += size
+  }
+  if (frame.length > 0) yield frame
 }

@@ -214,11 +214,7 @@ export class Outstanding<Body, Answer> {
   }
 }
 
-function timeout({
-  timeoutMs,
-  refused,
-  maybeDone,
-}: Pick<Pending<unknown, never>, 'timeoutMs' | 'refused' | 'maybeDone'>): KeeperClientError {
+function timeout<Body, Answer>({ timeoutMs, refused, maybeDone }: Pending<Body, Answer>): KeeperClientError {
   const text = `no answer within ${timeoutMs} ms: ${maybeDone ? 'it may still happen, check before you retry' : 'it was not sent to any keeper'}`
   return refused === ''
     ? new KeeperClientError('E_TIMEOUT', text)

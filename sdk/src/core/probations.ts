@@ -7,7 +7,7 @@ import type { FeedDeps } from './feed.js'
 
 export type CallbacksEnd = 'completed' | 'failed' | 'given up'
 
-/** Configs that came together, and so become good together. Pushes that share a config share a probation. */
+/** Configs that arrived together, and so become last good values together. Pushes that share a config share a probation. */
 interface Probation {
   readonly entries: Set<Entry>
   /** The entries whose own push has completed. */
@@ -20,7 +20,7 @@ interface Run {
   probation: Probation
 }
 
-/** The time in which a service registers its callbacks for a config, and the good value from before that. */
+/** The time after a config's first value in which the service registers its callbacks, and the good value from before it. */
 interface Opening {
   readonly good: ConfigVersion | undefined
   readonly endsAtMs: number
@@ -67,8 +67,8 @@ export class Probations {
   }
 
   /**
-   * Call it after `begin` for an `initial` callback. It takes back the values that became good before the service had
-   * registered that callback, and the rest of their set. Returns the names of the configs that this concerns.
+   * Call it after `begin` for an `initial` callback. Values that became good before the service registered that callback are put on probation again, with the
+   * rest of their change set. Returns the names of those configs.
    */
   reopen(entries: readonly Entry[]): string[] {
     const own = entries.filter((entry) => this.#openingOf(entry))
@@ -100,7 +100,7 @@ export class Probations {
     return this.#deps.configs.entries().filter((entry) => this.#replaces(entry))
   }
 
-  /** True for a config in its opening that had another value in the last run. */
+  /** True for a config that is in its `Opening`, and had another value in the last run. */
   #replaces(entry: Entry): boolean {
     const before = this.#openingOf(entry)?.good
     return before !== undefined && before.hash !== entry.held?.hash
@@ -119,7 +119,7 @@ export class Probations {
     return merged
   }
 
-  /** The configs of a failed push stay in the probation, so that they become good with the push that mends it. */
+  /** The configs of a failed push stay on probation, so that they become good together with the push that fixes it. */
   #conclude(probation: Probation, last: CallbacksEnd): void {
     const entries = [...probation.entries]
     const owed = entries.filter(({ name }) => this.#deps.configs.isOwed(name))

@@ -1,4 +1,4 @@
-/** Keeps a value that is new to an instance from being `applied` until the process is up with it. */
+/** Delays the report `applied` for a value that an instance has never run, until the process is up with it. */
 
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -17,7 +17,7 @@ export interface ReadinessDeps {
   goodChanged(): void
 }
 
-/** It only delays a report. The keepers judge a start that fails, by its health and its exits. */
+/** It only delays a report. The keepers detect a failed start by the health and the exits of the process. */
 export class Readiness {
   readonly #deps: ReadinessDeps
   readonly #untried = new Set<Entry>()
@@ -59,7 +59,7 @@ export class Readiness {
     this.#cancelTimer?.()
     if (this.#untried.size === 0 || this.#stage === 'retrying') return
     const { runtime, startMs } = this.#deps
-    // A start with progress may outlast its role's limit, but a rollout goes back for a report that does.
+    // A start that makes progress may exceed its role's limit. The report must not, or the rollout is reverted.
     const overdueInMs = this.#sinceMs + startMs() * limits.reportWithinStartShare - runtime.monotonicMs()
     const delaysMs = {
       joined: limits.upWithoutRunMs,

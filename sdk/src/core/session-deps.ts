@@ -1,5 +1,5 @@
 import type { Hello, Push__Output, ServerFrame__Output, Welcome__Output } from '@keeper/proto/wire'
-import type { SlotHolding } from '../control/slot-holding.js'
+import type { SlotHolding } from '../control/role-policy.js'
 import type { KeeperClientError } from '../errors.js'
 import type { Runtime } from '../runtime.js'
 import type { Transport } from '../transport.js'

@@ -247,7 +247,12 @@ export class Session implements SessionLease {
 
   #onHeartbeatReply(reply: HeartbeatReply__Output): void {
     const sentAtMs = this.#heartbeat.onReply(reply)
-    if (sentAtMs !== undefined) this.#confirmed(sentAtMs)
+    if (sentAtMs !== undefined) {
+      this.#confirmedAtMs = Math.max(this.#confirmedAtMs, sentAtMs)
+      this.#deps.onConfirmed()
+      // The lease has the most time left for a new connection just after a confirmation.
+      if (this.#deps.transport.isRenewed?.()) this.reconnect('its token or certificate was renewed')
+    }
     if (reply.reconnectDelayMs > 0) this.#backoff.setFirstMean(reply.reconnectDelayMs)
     const leaderlessLimitMs = this.#deps.hasPendingRequest() ? limits.moveAfterMs : limits.moveIdleAfterMs
     if (reply.leaderlessMs >= leaderlessLimitMs)
@@ -262,8 +267,8 @@ export class Session implements SessionLease {
   }
 
   /**
-   * Takes only the endpoints from a keeper that is too old. The process leaves once its lease has run out: before that,
-   * a leave would free a slot or lock whose work goes on. After that, each hello would keep it from a successor.
+   * Refuses a keeper that is too old, and takes only its endpoints. The process sends `leave` only after its lease has run out. An earlier `leave` would free a
+   * slot or lock that is still in use. Without one, each hello would block a successor.
    */
   #refuse({ endpoints }: Welcome__Output): void {
     const { runtime } = this.#deps
@@ -281,7 +286,10 @@ export class Session implements SessionLease {
   }
 
   #accept(welcome: Welcome__Output): void {
-    this.#adopt(welcome)
+    this.#id = toBigInt(welcome.sessionId)
+    if (!welcome.resumed) this.#secret = welcome.sessionSecret
+    this.#clusterId = welcome.clusterId
+    this.#seenRevision = toSafe(welcome.revision)
     this.#phase = 'live'
     this.#liveSinceMs = this.#deps.runtime.monotonicMs()
     this.#silences.welcomed(this.#liveSinceMs)
@@ -317,23 +325,9 @@ export class Session implements SessionLease {
     })
   }
 
-  #confirmed(sentAtMs: number): void {
-    this.#confirmedAtMs = Math.max(this.#confirmedAtMs, sentAtMs)
-    this.#deps.onConfirmed()
-    // The lease has the most time left for a new connection just after a confirmation.
-    if (this.#deps.transport.isRenewed?.()) this.reconnect('its token or certificate was renewed')
-  }
-
   #onHeartbeatTimeout(): void {
     this.#silences.add(this.#deps.runtime.monotonicMs())
     this.#onBroken(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
-  }
-
-  #adopt(welcome: Welcome__Output): void {
-    this.#id = toBigInt(welcome.sessionId)
-    if (!welcome.resumed) this.#secret = welcome.sessionSecret
-    this.#clusterId = welcome.clusterId
-    this.#seenRevision = toSafe(welcome.revision)
   }
 
   #goodbye(goodbye: Goodbye__Output): void {

@@ -158,7 +158,7 @@ export class Swapper implements Swapping {
       entry.isLacking = mayLack && configs.isLacking(entry.name)
       // Meanwhile an `initial` callback may have failed, or a newer value may have been rejected. That report stays.
       if (entry.reported === 'rejected') continue
-      // A start that fails with a start-only key ends only by the restart that this report asks for.
+      // A start that fails because of a start-only key needs a restart, and only this report requests one.
       const awaitsStart = entry.isUntried && entry.restartFor.length === 0
       if (hasFailed) entry.report('failed', cutReason(reason), runtime.wallMs())
       else if (entry.reported !== 'failed' && !awaitsStart) entry.report('applied', '', runtime.wallMs())

@@ -10,7 +10,7 @@ import type { FeedDeps } from './feed.js'
 type Changes = readonly ConfigChange__Output[]
 
 export interface RefusedSet {
-  /** That of the refused push. */
+  /** The position of the refused push. */
   readonly position: Position
   readonly changes: Changes
 }
@@ -51,8 +51,8 @@ export class Withheld {
   }
 
   /**
-   * Returns `fresh` plus the sets that belong to it, and drops those. They share a config with it, or a change set: a
-   * start requests its configs one by one, and so gets one change set in several pushes.
+   * Returns `fresh` plus the withheld sets that belong to it, and drops those sets. A set belongs if it shares a config or a change set with `fresh`. A start
+   * requests its configs one by one, so it gets one change set in several pushes.
    */
   takeWith(fresh: Changes): ConfigChange__Output[] {
     if (this.#sets.size === 0) return [...fresh]
@@ -69,7 +69,7 @@ export class Withheld {
     return [...new Map([...earlier, ...fresh].map((change) => [change.name, change])).values()]
   }
 
-  /** The config for which an earlier run has refused some of these changes, while this start may still request it. */
+  /** Returns a config because of which an earlier run refused some of these changes, if this start may still request it. */
   awaitedBy(changes: Changes): string | undefined {
     const { runtime, configs } = this.#deps
     const isMissing = (name: string | undefined): boolean =>

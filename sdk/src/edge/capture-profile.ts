@@ -38,7 +38,7 @@ export async function captureProfile(
   heap?: HeapRequest,
   isUnasked = false,
 ): Promise<Profile> {
-  // V8 has one heap sampler, and nothing tells that the program has tried to start it during a capture.
+  // V8 has one heap sampler, and the SDK cannot detect that the program tried to start it during a capture.
   if (isUnasked && heap)
     throw new KeeperClientError('E_REJECTED', 'Node gives a heap profile only when you ask: `keeper profile --heap`')
   if (isUnasked) refuseLongPause(judge.expectedMs(), 'starting the profiler with its heap')

@@ -28,7 +28,7 @@ export class Credentials {
   readonly #nowMs: () => number
   /** The last usable content of the files. */
   #newest: Credential
-  /** That of the last welcomed stream. */
+  /** The credential of the last stream that got a welcome. */
   #accepted: Credential | undefined
   #lastRenewal: { readonly of: Credential; readonly atMs: number } | undefined
   #wasNewestDialled = false
@@ -43,7 +43,7 @@ export class Credentials {
     this.#newest = { token, ...orInvalid('tls', () => this.#readTls()) }
   }
 
-  /** The credential for a new connection. While the files differ from the accepted one, both get their turn. */
+  /** The credential for a new connection. While the files differ from the accepted credential, the two are tried in turn. */
   next(): Credential {
     const newest = this.#read(true)
     this.#wasNewestDialled = !this.#wasNewestDialled || isSame(newest, this.#accepted)

@@ -10,11 +10,11 @@ import { clearTimeout, setTimeout } from './timers.js'
 
 /** The interval of the timer while the loop is in use. */
 const FINE_MS = 50
-/** The interval at rest. A first freeze reads short by up to this, but wake-ups are half the SDK's cost at rest. */
+/** The interval while the loop is idle. A first freeze is under-measured by up to this, but wake-ups are half the SDK's idle cost. */
 const REST_MS = 250
 /** The fine interval holds for this time after a freeze. Keepers open a problem for two slow samples in a minute. */
 const AFTER_FREEZE_MS = 60_000
-/** A loop that works for this share of the time is in use. It stays so for one sample. */
+/** A loop that works for this share of the time counts as in use, for the length of one sample. */
 const IN_USE_SHARE = 0.05
 /** Keepers read a stall of 0 as "not measured". */
 const DELAY_MS_MIN = 0.001
@@ -22,7 +22,7 @@ const DELAY_MS_MIN = 0.001
 interface Tick {
   readonly at: number
   readonly delayMs: number
-  /** For how many ticks of `FINE_MS` it stands. */
+  /** How many ticks of `FINE_MS` this tick represents. */
   readonly weight: number
 }
 
@@ -89,7 +89,7 @@ export class EventLoop {
   #pending(): Tick {
     const at = this.#clock.now()
     const lateMs = at - this.#ticked.at - this.#intervalMs
-    // A stall may end between two distant ticks. But a loop at rest has no other work, so its work is the stall.
+    // A stall may end between two distant ticks. An idle loop has no other work, so its busy time is the stall.
     const stallMs = this.#intervalMs === REST_MS ? this.#workedMs(at) - FINE_MS : 0
     return { at, delayMs: Math.max(DELAY_MS_MIN, lateMs, stallMs), weight: this.#intervalMs / FINE_MS }
   }
@@ -99,7 +99,7 @@ export class EventLoop {
     const workedMs = this.#workedMs(tick.at)
     const isInUse = workedMs > this.#intervalMs * IN_USE_SHARE
     if (isInUse) this.#fineUntil = Math.max(this.#fineUntil, tick.at + limits.sampleEveryMs)
-    // A freeze of the whole process, as by a CPU quota, is no work. Only the late tick shows it.
+    // A freeze of the whole process, as by a CPU quota, is not busy time. Only the late tick shows it.
     if (tick.delayMs - workedMs > FINE_MS) this.#fineUntil = tick.at + AFTER_FREEZE_MS
     this.#ticks.push(tick)
     if (this.#ticks.length >= 2 * limits.loopTicksKept) this.#ticks.splice(0, limits.loopTicksKept)

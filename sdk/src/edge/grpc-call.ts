@@ -190,7 +190,7 @@ export class GrpcCall {
   #ping(): void {
     if (this.#session.destroyed) return
     const { bytesRead } = this.#session.socket
-    // On a slow link the answer waits behind data, which shows as well that the keeper is there.
+    // On a slow link the answer is queued behind data. That data also shows that the keeper is alive.
     const giveUp = setTimeout(() => {
       if (!this.#session.destroyed && this.#session.socket.bytesRead === bytesRead)
         this.#session.destroy(new Error('a ping of the connection is not answered'))

@@ -1,12 +1,9 @@
-/** Reads V8's heap, and judges from it for how long a profile would pause the process. */
+/** Reads V8's heap, and estimates from it how long a profile would pause the process. */
 
 import { getHeapSpaceStatistics } from 'node:v8'
 import { limits } from '../limits.js'
 
-/**
- * Starting the profiler of time walks the whole heap. That takes this much for each MB of small objects, less for large
- * and young ones, and a fixed time.
- */
+/** Starting the CPU profiler walks the whole heap. That takes a fixed time, plus this much for each MB of small objects, and less for large and young ones. */
 const MS_PER_MB = { small: 1.4, other: 0.3 }
 const FIXED_MS = 10
 
@@ -21,7 +18,7 @@ function estimateMs(): number {
   return FIXED_MS + ((usedIn(/./) - other) * MS_PER_MB.small + other * MS_PER_MB.other) / 1e6
 }
 
-/** Expects the pause of a profile. It learns if this machine is slower than the estimate. */
+/** Estimates the pause of a profile. It corrects the estimate if this machine is slower. */
 export class PauseJudge {
   #slowness = 1
 
@@ -29,7 +26,7 @@ export class PauseJudge {
     return Math.round(estimateMs() * this.#slowness)
   }
 
-  /** Runs the step that pauses the process. Time in which the process had no CPU says nothing about the next one. */
+  /** Runs and times the step that pauses the process. Time in which the process had no CPU does not count. */
   async measuring<T>(step: () => Promise<T>): Promise<T> {
     const [expectedMs, began, cpuBefore] = [estimateMs(), performance.now(), process.cpuUsage()]
     const result = await step()

@@ -11,7 +11,7 @@ export interface TextPosition {
 export interface SourceOrigin extends TextPosition {
   /** With the map's `sourceRoot`. */
   readonly source: string
-  /** Only if the place is where its segment begins. */
+  /** Set only if the segment begins exactly at the position. */
   readonly name: string | undefined
 }
 

@@ -28,7 +28,7 @@ const PIECE_BYTES = 64 * 1024
 const MAP_COMMENT = /^ sourceMappingURL=(?:(data:application\/json[^,]*;base64,)|(\S+)\s*$)/
 const COMMENT_BYTES = 1_024
 const NEWLINE = 0x0a
-/** How far before its parameters a function's name may stand, and that of a constructor's class. */
+/** How many bytes before its parameters a function's name may be, and the name of a constructor's class. */
 const DECLARATION_BYTES = { function: 200, class: 10_000 }
 const words = /[\w$]+/g
 
@@ -152,7 +152,7 @@ async function offsetsOf(script: OpenFile, places: readonly TextPosition[]): Pro
   return offsets
 }
 
-/** For each identifier in a function's name: where it may stand in the declaration before `offset`, nearest last. */
+/** For each identifier in a function's name: its possible positions in the declaration before `offset`, nearest last. */
 function namesOf(
   script: OpenFile,
   { functionName, lineNumber, columnNumber }: CallFrame,

@@ -51,7 +51,7 @@ export class MaskingLogger implements Logger {
       const value = shown[key]
       const text = messageOf(value)
       const masked = this.#text(text)
-      // The line ends with the text, and its own words may have a short one, too.
+      // The last occurrence is the quoted text, because a short text may also occur in the line's own words.
       const at = line.lastIndexOf(text)
       if (at >= 0) line = line.slice(0, at) + masked + line.slice(at + text.length)
       shown[key] = typeof value === 'string' ? masked : this.#error(value, masked)

@@ -1,6 +1,6 @@
 /**
- * Finds out whether the workers of a program share their counters. If they do not, each scrape gets the totals of
- * another worker, and their differences mean nothing. A reset lowers a counter too, but not between two scrapes in a row.
+ * Detects whether the workers of a program share their counters. If they do not, each scrape gets the totals of another worker, and their differences are
+ * meaningless. A reset lowers a counter too, but not repeatedly in consecutive scrapes.
  */
 
 import { limits } from '../limits.js'
@@ -17,7 +17,7 @@ const hasFallen = (before: Totals, now: Totals): boolean =>
 
 const hasCounts = (totals: Totals): boolean => Object.values(totals).some((one) => numberOf(one) > 0)
 
-/** Wraps `read`, so that it reads several times in a row at the first counts, and after each fall. */
+/** Wraps `read` to read several times in a row, when the first counts appear and after each decrease. */
 export function rereading(read: () => Promise<Totals>): () => Promise<Totals> {
   let last: Totals = {}
   let roundsLeft: number = limits.rereadRounds

@@ -1,6 +1,6 @@
 /**
- * Counts the workers that have ended without leaving, because a primary that forks anew hides them from its agent.
- * All may crash at once, so each has a file while it runs. The file of a crashed one gets the time in its name.
+ * Counts the workers that have ended without leaving, because a primary that replaces them hides the crashes from its agent. Each worker has a file while it
+ * runs, because all may crash at once. After a crash the time is added to the file's name.
  */
 
 import { mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -15,7 +15,7 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** A lost count must not end the program. */
+/** Ignores an error of `work`, because a lost count must not end the program. */
 function attempt<Result>(work: () => Result): Result | undefined {
   try {
     return work()

@@ -24,13 +24,13 @@ const noSharedSlot = 'workers cannot share a slot: call `run` only in the primar
 
 const keepEnding = 'its workers keep ending: see its log'
 
-/** Has the session of an instance. It merges the reports of the workers into its own, and passes orders on to them. */
+/** The process that holds the session of an instance. It merges the workers' reports into its own, and forwards orders to them. */
 export class Lead implements Tap {
   readonly client: Client
   readonly #deps: ClientDeps
   /** By pid. */
   readonly #peers = new Map<number, Peer>()
-  /** The values with which workers have died. They are not applied until a newer worker follows their config. */
+  /** The values that workers had not applied when they died. They count as unapplied until a newer worker follows their config. */
   #fatal: readonly (WorkerConfig & { readonly survivors: readonly number[] })[] = []
   readonly #samples: Sample[] = []
   readonly #totals = new Totals()
@@ -45,7 +45,7 @@ export class Lead implements Tap {
   #life: Life = {}
   #orders: Pick<ServerFrame__Output, 'assignment'> = {}
   /** By subject, the JSON of the last state that was passed on. */
-  readonly #told = new Map<string, string>()
+  readonly #lastSent = new Map<string, string>()
 
   /** `pids` are the workers of the lead before this one. */
   constructor(deps: ClientDeps, pids: readonly number[] = []) {
@@ -66,7 +66,7 @@ export class Lead implements Tap {
     let pid = 0
     const send = link<ToLead, ToWorker>(socket, (message) => {
       pid = message.report?.pid ?? pid
-      // A lead that has left releases nobody, so that the last process of the instance ends the session.
+      // A lead that has left ignores its workers, so that the last process of the instance ends the session.
       if (this.client.connection.state !== 'left') this.#take(pid, send, message)
     })
     socket.on('close', () => this.client.connection.state === 'left' || this.#lost(pid))
@@ -82,7 +82,7 @@ export class Lead implements Tap {
     if (subscribe) return { subscribe: { ...subscribe, held: this.#toSend(subscribe.held) } }
     if (acks) return { acks: { acks: (acks.acks ?? []).map((ack) => this.#mergedAck(ack)) } }
     if (life) return { life: this.#mergedLife() }
-    // What `keeper exec` scrapes would count a second time.
+    // `keeper exec` scrapes the same totals, which must not be counted twice.
     if (telemetry?.totals && this.#deps.isSupervisor) return this.#totals.isEmpty ? frame : undefined
     if (telemetry?.totals) return void this.#count(process.pid, telemetry.totals)
     if (telemetry) return void this.#gather(telemetry.list ?? [])
@@ -91,7 +91,7 @@ export class Lead implements Tap {
 
   received({ assignment }: ServerFrame__Output): void {
     if (!assignment) return
-    if (this.#isNews('counted', assignment.counted)) this.#totals.restart()
+    if (this.#hasChanged('counted', assignment.counted)) this.#totals.restart()
     this.#orders = { assignment: { ...assignment, epoch: '0' } }
     this.#broadcast(this.#orders)
   }
@@ -144,25 +144,25 @@ export class Lead implements Tap {
     })
   }
 
-  /** Passes on whatever has changed, to the keepers and to the workers. */
+  /** Sends all changed state to the keepers and to the workers. */
   #update(): void {
     const { configs, applier, session, identity } = this.client
     for (const [pid, { send }] of this.#peers) if (!send && !isAlive(pid)) this.#peers.delete(pid)
     const wanted = [...[...this.#peers.values()].flatMap(({ report }) => report.configs), ...this.#fatal]
-    // Otherwise the keepers would see the instance fail without the change that has ended its workers.
+    // The configs stay subscribed in a crash loop, so that the keepers can link the failure to the change that caused it.
     this.#followed = new Set([...(this.#isCrashing ? this.#followed : []), ...wanted.map(({ name }) => name)])
     configs.followForWorkers(this.#followed)
     const pids = [...this.#peers.keys()]
     const resumed = this.#canBeResumed ? { ...session.resumable, incarnation: identity.incarnation ?? '' } : undefined
-    if (this.#isNews('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
+    if (this.#hasChanged('workers', [pids, resumed?.session])) this.#broadcast({ succession: { pids, resumed } })
     if (!session.isLive) return
-    applier.acks.values(configs.entries().filter((entry) => entry.held && this.#hasNews(entry)))
-    if (this.#isNews('life', this.#mergedLife())) session.send({ life: this.#life })
+    applier.acks.values(configs.entries().filter((entry) => entry.held && this.#hasConfigChanged(entry)))
+    if (this.#hasChanged('life', this.#mergedLife())) session.send({ life: this.#life })
   }
 
-  #isNews(subject: string, state: unknown): boolean {
-    const before = this.#told.get(subject)
-    return this.#told.set(subject, JSON.stringify(state)).get(subject) !== before
+  #hasChanged(subject: string, state: unknown): boolean {
+    const before = this.#lastSent.get(subject)
+    return this.#lastSent.set(subject, JSON.stringify(state)).get(subject) !== before
   }
 
   #broadcast(message: ToWorker): void {
@@ -182,12 +182,13 @@ export class Lead implements Tap {
   }
 
   #toSend(configs: readonly HeldConfig[] = []): HeldConfig[] {
-    for (const entry of configs.flatMap(({ name = '' }) => this.client.configs.entry(name) ?? [])) this.#hasNews(entry)
+    for (const entry of configs.flatMap(({ name = '' }) => this.client.configs.entry(name) ?? []))
+      this.#hasConfigChanged(entry)
     return withinFrame(configs.map((own) => this.#merged(own)))
   }
 
-  #hasNews(entry: Entry): boolean {
-    return this.#isNews(`config ${entry.name}`, this.#merged(entry.asHeld()))
+  #hasConfigChanged(entry: Entry): boolean {
+    return this.#hasChanged(`config ${entry.name}`, this.#merged(entry.asHeld()))
   }
 
   /** The outcome of a push counts for each config that its ack does not list, so the ack lists them all. */
@@ -246,7 +247,7 @@ export class Lead implements Tap {
 
 const bareHashes = new WeakMap<ConfigVersion, string>()
 
-/** The hash that workers have for a value. `keeper exec` gets white space after it, which stands for its spelling. */
+/** The hash that workers have for a value. `keeper exec` gets trailing white space that encodes the value's spelling. */
 function bareHashOf(held: ConfigVersion): string {
   const hash = bareHashes.get(held) ?? hashOf(Buffer.from(held.bytes.toString().trimEnd()))
   bareHashes.set(held, hash)

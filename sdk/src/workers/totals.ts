@@ -12,7 +12,7 @@ export class Totals {
     return this.#sums.size === 0
   }
 
-  /** Returns the totals of the instance. A primary serves no request, so the fault of a process that never had a value yields to the others. */
+  /** Returns the totals of the instance. The fault of a process that never had a value is ignored if others have one, because a primary serves no requests. */
   add(pid: number, totals: readonly MetricReading[]): MetricReading[] {
     const last = this.#last.get(pid) ?? new Map<string, number>()
     this.#last.set(pid, last)

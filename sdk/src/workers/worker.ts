@@ -45,7 +45,7 @@ export class Worker implements Tap {
   }
 
   received({ welcome, subscribed }: ServerFrame__Output): void {
-    // A last good value that is still live is taken up without an ack.
+    // A last good value that is still live is adopted without an ack.
     if (welcome || subscribed) this.#deps.runtime.defer(() => this.#report())
   }
 
