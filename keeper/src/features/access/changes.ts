@@ -4,10 +4,16 @@
  * a role, a process or another resource. The *cluster version* is the feature level that all members support.
  */
 
+import { briefList } from '../../base/brief-list.js'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { Grants, linesOf } from '../../model/grants.js'
+import { pathOf, roleOf } from '../../model/process.js'
 import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '../../model/records/access.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readShutOut } from '../../model/shut-out.js'
 import { ALL_NAMES, type Gate, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { requireAudiences } from './audiences.js'
@@ -106,4 +112,20 @@ function hasAdmin({ tokens, mutual }: ChangeContext, lines: readonly AccessLine[
   // The `init` token, from `keeper access init`, has every permission. It can create the token that a line names.
   const mayCreate = named.some((who) => who.startsWith('token:'))
   return tokens.valid().some(({ name, init }) => (init ? mayCreate : isAdmin(`token:${name}`)))
+}
+
+/** For each role: the processes or agents that `lines` would shut out, and the line that they need. */
+export function shutOutWarnings(store: StoreReader, lines: readonly AccessLine[]): string[] {
+  const byRole = groupBy(readShutOut(store, lines), ({ identity }) => roleOf(pathOf(identity)))
+  const warnings = Array.from(byRole, ([role, sessions]) => {
+    const names = briefList(sessions.map(({ identity }) => identity.instance).sort())
+    const who = briefList([...new Set(sessions.map(({ principal }) => principal))].sort())
+    const [whom, line] =
+      role === AGENT_ROLE
+        ? [`the agent of ${names}`, 'may: [agent]']
+        : [`${names} of ${role}`, `may: [join], as: ${role}`]
+    return `this shuts out ${whom}, connected as ${who}: to stay, each needs a token or certificate with \`${line}\``
+  }).sort()
+  const more = warnings.splice(limits.touchedNamesMax).length
+  return more > 0 ? [...warnings, `this shuts out processes of further roles: ${more}`] : warnings
 }

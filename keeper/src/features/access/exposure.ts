@@ -1,4 +1,4 @@
-/** Keeps a keeper from starting if strangers could use it, or if its clients could pose as keepers. */
+/** Refuses the start of a keeper if unauthenticated clients could use it, or if its clients could pose as keepers. */
 
 import { isLoopback } from '@keeper/proto/wire'
 import { type HostPort, hostPortOf } from '../../base/address.js'
@@ -17,13 +17,8 @@ export interface Exposure {
 }
 
 /** An address beyond loopback that asks for no client certificate. Only an access file or `--closed` guards it. */
-export function unguardedAddress({
-  listenClient,
-  listenHttp,
-  zookeeper,
-  tls,
-  insecure,
-}: Exposure): HostPort | undefined {
+export function unguardedAddress(exposure: Exposure): HostPort | undefined {
+  const { listenClient, listenHttp, zookeeper, tls, insecure } = exposure
   const isMutual = zookeeper?.tlsMode === 'mutual' || (tls?.mutual && zookeeper?.tlsMode === undefined)
   const all = [
     ...(tls?.mutual ? [] : [listenClient, listenHttp]),
@@ -32,13 +27,13 @@ export function unguardedAddress({
   return insecure ? undefined : all.find(({ host }) => !isLoopback(host))
 }
 
-/** Why access control would not hold. Undefined if it would. */
+/** Why clients could bypass access control by posing as keepers. Undefined if they cannot. */
 export function sharedAuthorityText({ peerTls, listenPeer, insecure }: Exposure): string | undefined {
   if (peerTls?.sharedAuthority === undefined || insecure || isLoopback(listenPeer.host)) return undefined
   return `one CA signs clients and keepers, so each client can pose as a keeper: give --peer-trusted-ca-file a CA of its own, without "${peerTls.sharedAuthority}" and the CAs above it`
 }
 
-/** Rejects with E_INSECURE_LISTEN. It asks for the access file only if that decides. */
+/** Rejects with E_INSECURE_LISTEN. It calls `hasAccessFile` only if the result depends on that. */
 export async function requireGuarded(exposure: Exposure, hasAccessFile: () => Promise<boolean>): Promise<void> {
   const open = unguardedAddress(exposure)
   const shared = sharedAuthorityText(exposure)

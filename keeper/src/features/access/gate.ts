@@ -132,7 +132,7 @@ export class AccessGate implements Gate, Authority {
 
   async knowsToken(hash: string): Promise<boolean> {
     const find = (): object | undefined => this.#tokenOf(hash) ?? this.#holderOf(hash)
-    // Anybody may ask, so all questions for unknown tokens share one limit.
+    // This call needs no authentication, so all look-ups of unknown tokens share one rate limit.
     return (find() ?? (await this.#afterCatchUp(ANONYMOUS, find))) !== undefined
   }
 
@@ -269,7 +269,7 @@ export class AccessGate implements Gate, Authority {
     return readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
   }
 
-  /** The error for a token that is not valid. It names a known token, because the client has proved to have it. */
+  /** The error for a token that is not valid. It names a known token, because the client has presented that token. */
   #invalid(hash: string): KeeperError {
     const token = this.#tokenOf(hash)
     return unauthenticated(token ? `the token is not valid: ${whyInvalid(token)}` : NOT_VALID)

@@ -27,7 +27,7 @@ export function requireSecrets(
     const isReserved = rights.isReserved(`secret:${name}`)
     if (mayOn(isReserved ? `secret:${name}` : name)) return true
     if (permission === 'publish') return false
-    // An undo or an approval brings in what a publisher has named. It must not take a secret that others have got since.
+    // An undo or an approval uses the secrets that a publisher has referenced. It must not use one that has passed to another team since.
     users ??= secretUses(store, namespace)
     return isReserved ? referencesSecret(store, namespace, config, name) : users.get(name)?.some(mayOn) !== false
   }
@@ -42,7 +42,7 @@ export function requireSecrets(
 
 const publishing = ['publish', 'deploy'] as const
 
-/** Throws E_PERMISSION unless the client may take back the change of a secret. That may bring back a leaked value. */
+/** Throws E_PERMISSION unless the client may undo the change of a secret. An undo may restore a leaked value. */
 export function requireSecretUndo(store: StoreReader, rights: Rights, namespace: string, name: string): void {
   if (!mayUndoSecret(store, rights, namespace, name)) throw lacks(rights, 'undo', `secret:${name}`)
 }

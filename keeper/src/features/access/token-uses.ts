@@ -1,11 +1,11 @@
-/** Notes the clients that keep using a token which has ended, or ends soon. A refused client has no session to show it. */
+/** Tracks the clients that keep using a token which has expired, or expires soon. A refused client has no session that could show this. */
 
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { TokenRecord } from '../../model/records/access.js'
 import type { TokenUse } from './types.js'
 
-/** When the warning about a token begins. A token with a short life is not announced as ending all the time. */
+/** When the warning about a token begins. It depends on the token's lifetime, so that a short-lived token is not always reported. */
 export function warnFromMs({ wallMs, endsMs }: TokenRecord): number {
   const shareMs = Math.max((endsMs - wallMs) / 3, limits.tokenWarnMsMin)
   return endsMs - Math.min(shareMs, limits.tokenWarnMs)

@@ -18,7 +18,7 @@ export const rowsBy = <Field extends string, Row extends { [Key in Field]?: stri
   rows: readonly Row[] = [],
 ): Row[] => rows.filter((row) => requester.may('read', row[field] ?? ''))
 
-/** Hides why a change went back, if that quotes a process of another team. */
+/** Hides why a change was reverted, if the reason quotes a process of another team. */
 export const withReason = <Row extends Reasoned>(row: Row, requester: Requester): Row => ({
   ...row,
   reason: reasonFor(requester, requester.store, row),
@@ -129,10 +129,8 @@ export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, requester: Re
 })
 
 /** A client that may undo a config sees its name, too. */
-export function foundChangeSet(
-  { set, wentBack, secretUsers }: Wire.FoundChangeSet,
-  requester: Requester,
-): Wire.FoundChangeSet {
+export function foundChangeSet(found: Wire.FoundChangeSet, requester: Requester): Wire.FoundChangeSet {
+  const { set, wentBack, secretUsers } = found
   const known = (names: readonly string[] = []): string[] =>
     names.filter((name) => requester.may('read', name) || requester.may('undo', name))
   const shown = (one: Wire.ChangeSetView): Wire.ChangeSetView => ({

@@ -19,7 +19,7 @@ import type { Member } from '../../node/types.js'
 import { id64, uint } from '../../session/grpc/calls.js'
 import { publicError, wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionView } from '../../session/wire/options.js'
-import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../store/types.js'
+import type { Command, CommandBody, CommandResult, RequestId } from '../../store/types.js'
 import { type Done, wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
 
@@ -50,10 +50,7 @@ export class KvRequests {
   /** Runs a transaction. Read-only ones also go through the log: they are rare, and are thus ordered among writes. */
   async txn(request: TxnRequest__Output, requester: KvRequester): Promise<{ txn: TxnResponse; revision: number }> {
     const txn = txnFromWire(request)
-    return this.#answer(txn, await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester))
-  }
-
-  async #answer(txn: Txn, done: Done): Promise<{ txn: TxnResponse; revision: number }> {
+    const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, requester)
     const results = done.repeated ? await wholeResults(this.#member.store, txn, done) : done.results
     return { txn: txnToWire(done.succeeded, results), revision: done.revision }
   }
@@ -111,11 +108,7 @@ export function createRequestExecutor(
     sequence,
     error: wireStatus(publicError(thrown, logger)),
   })
-  const answer = async (
-    session: SessionView,
-    request: Request__Output,
-    lowWater: number,
-  ): Promise<readonly Reply[]> => {
+  const answer = async (session: SessionView, request: Request__Output, lowWater: number): Promise<Reply[]> => {
     try {
       const sequence = uint('sequence', request.sequence)
       const requestId = { session: session.id, sequence, lowWater }

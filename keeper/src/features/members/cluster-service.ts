@@ -101,7 +101,7 @@ function status(
   }
 }
 
-/** What people have stopped: by `keeper stop`, or on a host. */
+/** The processes that operators have stopped: by `keeper stop`, or on a host. */
 function stopsOf(store: StoreReader, namespace: string): HeldName[] {
   const byKeepers = readRecords(store, namespace, 'stopped')
     // A stop by an agent only drains one process. It is not an operator's stop.

@@ -185,7 +185,7 @@ export class Members {
     if (member.status().condition !== 'clean') return false
     const isFinished = await this.#changes.reconcile()
     await this.#raiseVersion()
-    // A learner becomes a voter by its progress, which no record shows.
+    // No record changes when a learner catches up, so learners are polled.
     return isFinished && member.memberList().every(({ voter }) => voter)
   }
 

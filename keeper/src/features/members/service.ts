@@ -25,15 +25,9 @@ export function membersService({ member, quorum, clock }: Platform, members: Mem
       checkPeer(peer)
       return response(await members.add({ name, peer, learner }, request))
     }),
-    Promote: calls.unary(async ({ name }) => {
-      return response(await members.promote(name))
-    }),
-    Remove: calls.unary(async ({ name, force }, { request }) => {
-      return response(await members.remove(name, force, request))
-    }),
-    TransferLeadership: calls.unary(async ({ to }) => {
-      return response(await members.transfer(to))
-    }),
+    Promote: calls.unary(async ({ name }) => response(await members.promote(name))),
+    Remove: calls.unary(async ({ name, force }, { request }) => response(await members.remove(name, force, request))),
+    TransferLeadership: calls.unary(async ({ to }) => response(await members.transfer(to))),
   }
 }
 

@@ -1,4 +1,4 @@
-/** Reduces the ledger rows of one process to what its row carries. */
+/** Reduces the ledger rows of one process to the fields of its `LiveRow`. */
 
 import { limits } from '../../base/limits.js'
 import type { ChangedValue, Delivery, UnappliedConfig } from '../../model/status/row.js'

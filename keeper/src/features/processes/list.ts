@@ -38,7 +38,7 @@ export interface ListSources {
 
 export type ListContext = Platform & ListSources
 
-/** The members whose sessions are unknown. Of the other `silent` ones, only the samples and loads are. */
+/** The `silent` members that have sessions. For the other silent members, only samples and loads are missing. */
 const withSessions = (rows: readonly LiveRow[], silent: readonly number[]): number[] =>
   silent.filter((id) => rows.some(({ member }) => member === id))
 
@@ -47,9 +47,10 @@ const isDefault = (namespace: string): boolean => namespace === '' || namespace 
 
 export async function listProcesses(
   context: ListContext,
-  { namespace, target, orOld, sessionsOnly, withAgentUsage, withReaders, withoutSession }: ListProcessesRequest__Output,
+  request: ListProcessesRequest__Output,
   { rights, signal }: Caller,
 ): Promise<ProcessList> {
+  const { namespace, target, orOld, sessionsOnly, withAgentUsage, withReaders, withoutSession } = request
   const { member, quorum, hub } = context
   // A wrong target is refused here, before a member is asked.
   if (target !== '') parseSelector(target)

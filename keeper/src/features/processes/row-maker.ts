@@ -27,7 +27,7 @@ export interface RowMakerOptions extends Pick<Platform, 'member' | 'clock'> {
 
 const glances = { applied: 'fine', sent: 'updating', other: 'unclear' } as const
 
-/** Create one for each question, because it reads the clock once and caches the role files. */
+/** Create one for each query, because it reads the clock once and caches the role files. */
 export class RowMaker {
   readonly #store: StoreReader
   readonly #filter: RowFilter
@@ -51,21 +51,21 @@ export class RowMaker {
   }
 
   /**
-   * Tells without a row what most rows would show. `fine`: no fault. `updating`: none but a push that waits for its ack.
-   * `unclear`: only the row tells.
+   * A cheap check that avoids building most rows. `fine`: no fault. `updating`: no fault except a push that waits for its ack. `unclear`: the row must be
+   * built.
    */
   glanceAt(session: Session): 'fine' | 'updating' | 'unclear' {
     const { connected, life, samples, lastSeenAt, refusal, configs } = session
-    const isHeard = connected && this.#agoMs(lastSeenAt) <= 2 * limits.heartbeatIntervalMs
-    const hasNews = refusal || samples?.slow || (life?.report.errors ?? 0) > 1 || this.#isTokenEnding(session)
+    const isResponsive = connected && this.#agoMs(lastSeenAt) <= 2 * limits.heartbeatIntervalMs
+    const hasFault = refusal || samples?.slow || (life?.report.errors ?? 0) > 1 || this.#isTokenEnding(session)
     const { expect, errors } = this.#specOf(session)
-    if (!isHeard || hasNews || expect.length > 0 || errors) return 'unclear'
+    if (!isResponsive || hasFault || expect.length > 0 || errors) return 'unclear'
     return glances[configs?.progress() ?? 'applied']
   }
 
   /**
-   * For a watch: a text that is the same for all plainly well processes of a role with the same recent values, and the
-   * age of its proof of health. Undefined for any other process.
+   * For a watch: a key that is equal for all healthy processes of a role with the same recent values, and the age of this process's last health check.
+   * Undefined for any other process.
    */
   likenessOf(session: Session): { readonly key: string; readonly provenAgoMs: number } | undefined {
     const provenAgoMs = this.#provenAgoMsOf(session)
@@ -174,7 +174,7 @@ export class RowMaker {
     return { configs: hasSettled ? ledger.map(({ name }) => name) : [], roles: discovers }
   }
 
-  /** By the revision of the role file that the process is meant to have, because a new metric may need a new program. */
+  /** Uses the revision of the role file that the process should have, because a new metric may need a new program. */
   #specOf({ path, labels }: Session): RoleSpec {
     const role = roleOf(path)
     const desired = this.#roleFiles.get(role) ?? desiredConfig(this.#store, DEFAULT_NAMESPACE, roleFileName(role))
@@ -182,7 +182,7 @@ export class RowMaker {
     return decodeRole(desired(labels)?.record, (hash) => this.#store.blob(hash))
   }
 
-  /** A few failures are no rate. */
+  /** Undefined if there are too few failures to give a rate. */
   #errorRateOf(session: Session): number | undefined {
     if (!this.#specOf(session).errors) return rateOfShare(session.life?.report.errors)
     const latest = latestOf(session.requests?.periods ?? [], this.#now)

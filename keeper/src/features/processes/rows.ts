@@ -69,7 +69,7 @@ export class ProcessRows implements Rows {
       const row = make()
       if (!onlyFaulty || faultsOfRow(row, nowMs).length > 0) rows.push(row)
     }
-    /** By role: the processes that only wait with the ack of a push. Those beyond the first few get no row. */
+    /** By role: how many processes have no fault except a pending ack. Only the first few get a row. */
     const updating = new Map<string, number>()
     const needsRow = (session: Session): boolean => {
       const glance = onlyFaulty && isSelected(session.path, session.labels) ? maker.glanceAt(session) : 'unclear'

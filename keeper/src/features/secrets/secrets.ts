@@ -8,7 +8,7 @@ import type { Random } from '../../base/random.js'
 import type { Sealed, SealingKeys } from '../../base/sealing.js'
 import { hasRoom } from '../../base/shares.js'
 import { changeSetAt, newChangeSetId, surplusChangeSets, writeChangeSet } from '../../model/history.js'
-import { countRecords, readConfigs, readRecord, readRecords } from '../../model/read.js'
+import { countRecords, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
 import { isBy } from '../../model/records/access.js'
 import { namesSecret } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
@@ -26,8 +26,7 @@ import { runningRolloutOf, secretsViewOf, writeSecret } from '../../model/secret
 import { storesVerdicts, untried, writeWatch } from '../../model/verdict/stored.js'
 import { isWaveId, requireAsChecked, type Wave } from '../../model/waves.js'
 import type { Member } from '../../node/types.js'
-import { commit, type Tx, transact } from '../../runtime/transact.js'
-import { resealRetired } from './retired.js'
+import { type Actor, commit, type Tx, transact } from '../../runtime/transact.js'
 
 export interface SecretsOptions {
   readonly member: Member
@@ -116,8 +115,8 @@ export class Secrets {
   }
 
   /**
-   * Reads what a change in waves must know before it begins. `isLive` says that an earlier run has stored this value.
-   * The id cannot say so, because every reader of the history could test guesses against a hash of the value.
+   * Reads the state that a change in waves needs before it begins. `isLive` says that an earlier run has stored this value. The change's id cannot include a
+   * hash of the value, because every reader of the history could test guesses against it.
    */
   async plan(
     namespace: string,
@@ -277,4 +276,18 @@ function checkValue(value: Uint8Array): string {
     throw new KeeperError('E_TOO_LARGE', `a secret has at most ${limits.secretBytesMax} bytes, not ${value.length}`)
   if (!isUtf8(value)) throw invalidArgument('the secret is not UTF-8: encode it, for example in base64')
   return decodeText(value)
+}
+
+/** Re-encrypts the former values, which are kept for masks, undos and rollouts, with the newest key. A value whose key is gone is dropped. */
+async function resealRetired(actor: Actor, namespace: string, keys: SealingKeys): Promise<void> {
+  for (const name of readPaths(actor.member.store, namespace, 'retired'))
+    await transact(actor, { principal: 'system', namespace }, (tx) => {
+      const stored = tx.get('retired', name)?.values ?? []
+      if (stored.every(({ sealed }) => sealed.key === keys.sealsWith)) return
+      const context = secretContext(namespace, name)
+      const values = stored
+        .filter(({ sealed }) => keys.ids.includes(sealed.key))
+        .map((one) => ({ ...one, sealed: keys.seal(keys.open(one.sealed, context), context) }))
+      tx.set('retired', name, { v: 1, values })
+    })
 }

@@ -69,9 +69,7 @@ export function secretsService(
       const mayRead = (config: string): boolean => caller.rights.may('read', config)
       return { revision: await secrets.remove(request.name, requesterOf(request, caller), mayRead) }
     }),
-    Reseal: calls.unary(async (request, caller) => {
-      return await secrets.reseal(requesterOf(request, caller))
-    }),
+    Reseal: calls.unary((request, caller) => secrets.reseal(requesterOf(request, caller))),
   }
 }
 

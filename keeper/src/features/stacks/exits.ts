@@ -9,7 +9,7 @@ import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/s
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { shownExit } from './shown.js'
-import type { StacksContext } from './types.js'
+import type { StacksContext } from './stacks.js'
 
 interface ExitList {
   readonly exits: Plain.KeptExit[]

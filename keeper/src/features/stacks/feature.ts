@@ -10,8 +10,8 @@ import type { Rights } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { readExits, selectEnded } from './exits.js'
 import { Offers } from './offers.js'
+import type { StacksContext, StacksOptions } from './stacks.js'
 import { StackFetcher } from './stacks.js'
-import type { StacksContext, StacksOptions } from './types.js'
 
 /** Serves stack traces of hung processes, and the exit history of instances. */
 export function stacksFeature(platform: Platform, options: StacksOptions): Feature {

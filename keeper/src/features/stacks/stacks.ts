@@ -1,5 +1,6 @@
 import type { Used } from '@keeper/agent'
-import type { Plain } from '@keeper/proto'
+import type { Plain, ProcessProfile } from '@keeper/proto'
+import type { KeeperError } from '../../base/errors.js'
 import { readGoroutines } from '../../base/goroutines.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, type Process, readProcess, readSession } from '../../model/process.js'
@@ -7,9 +8,19 @@ import { readMemberName, readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { refusesGoroutines } from '../../model/sentences.js'
 import { MemberCall } from '../../runtime/member-call.js'
+import type { Agents } from '../deploy/types.js'
+import type { Platform } from '../feature.js'
 import type { Offered, Offers, StackRequest } from './offers.js'
 import { shownStack } from './shown.js'
-import type { StacksContext } from './types.js'
+
+export interface StacksOptions extends Agents {
+  /** Requests a goroutine profile through the process's session. Never rejects. */
+  goroutines(path: string): Promise<ProcessProfile>
+  /** Returns an error if `keeper profile off` applies to the process. */
+  switchedOff(path: string): KeeperError | undefined
+}
+
+export type StacksContext = Platform & StacksOptions
 
 type Found = Partial<Plain.ProcessStack>
 

@@ -38,7 +38,7 @@ export async function sampleByAgents({ store, hour, isHere, usageAt }: AgentSamp
     if (!placement || run?.state !== 'running' || isSupervisor(process.live?.identity)) return []
     if (!hasSession && !isHere(`${AGENT_ROLE}/${placement.host}`)) return []
     const hadSession = run.hasJoined || isProxied(placement.program)
-    // `start` tells the chart of a restart. It is needed only for a program that never has a session.
+    // `start` lets the chart show a restart. It is needed only for a program that never has a session.
     const start = hadSession ? undefined : { id: `${placement.host} ${run.pid}`, at: run.sinceWallMs }
     return { path, host: placement.host, start, hasSession }
   })

@@ -33,7 +33,7 @@ export interface ProfileFilter {
 /** A stored profile with its data in base64. */
 export type LoadedProfile = KeptProfile & { readonly profile: string; readonly pprof?: string }
 
-/** What a member has of a range. */
+/** One member's profiles in a time range. */
 interface RangePart {
   readonly member: number
   readonly candidates: readonly KeptProfile[]
@@ -73,7 +73,7 @@ interface Search extends ProfileFilter {
   readonly beforeRevision: number
 }
 
-/** Everything of a search that needs neither rights nor labels. */
+/** Applies the conditions of a search that need neither rights nor labels. */
 const isWanted = (
   one: KeptProfile,
   { allKinds, kind = 'cpu', range, fromRevision, controlOf, beforeRevision }: Search,
@@ -142,7 +142,7 @@ export class Archive {
     return { found: answers.flat(), unreachable }
   }
 
-  /** What the members have of one kind in a range. Only processes that the reader may read count. */
+  /** Finds the profiles of one kind in a range, at all members. Only processes that the reader may read count. */
   async inRange(filter: ProfileFilter & { readonly range: TimeRange }): Promise<InRange> {
     const { answers, unreachable } = await this.#range.all(filter, limits.peerAskTimeoutMs)
     const counts = answers.flatMap((part) => part.counts)
@@ -155,8 +155,8 @@ export class Archive {
   }
 
   /**
-   * The pprof files by id, each in memory of its own, which a thread can take over. A file is missing if it is gone, or
-   * if its member has stopped answering.
+   * The pprof files by id. Each has its own buffer, which can be transferred to a thread. A file is missing if it is gone, or if its member has stopped
+   * answering.
    */
   async files(all: InRange['candidates']): Promise<Map<string, Uint8Array<ArrayBuffer>>> {
     const { clock } = this.#platform
@@ -170,24 +170,16 @@ export class Archive {
       for (let at = 0; at < profiles.length;) {
         const batch = batchOf(profiles, at, pace.bytes)
         at += batch.length
+        const ids = batch.map(({ id }) => id)
+        const bytes = batch.reduce((sum, one) => sum + one.bytes, 0)
         const askedMs = clock.monotonic()
-        const texts = await this.#files.at(
-          member,
-          batch.map(({ id }) => id),
-        )
-        pace.took(
-          batch.reduce((sum, { bytes }) => sum + bytes, 0),
-          clock.monotonic() - askedMs,
-        )
+        const texts = await this.#files.at(member, ids)
+        pace.took(bytes, clock.monotonic() - askedMs)
         for (const [id, text] of Object.entries(texts)) files.set(id, new Uint8Array(Buffer.from(text, 'base64')))
       }
     }
-    await Promise.allSettled(
-      Array.from(
-        groupBy(all, ({ member }) => member),
-        (group) => fetchFrom(...group),
-      ),
-    )
+    const byMember = groupBy(all, ({ member }) => member)
+    await Promise.allSettled(Array.from(byMember, (group) => fetchFrom(...group)))
     return files
   }
 
@@ -199,10 +191,8 @@ export class Archive {
 
   async #rangeHere({ range, ...filter }: ProfileFilter & { readonly range: TimeRange }): Promise<RangePart> {
     const all = await this.#matching({ ...filter, beforeRevision: ANY_REVISION }, ['read'])
-    const byInstance = groupBy(
-      all.filter((one) => isIn(one, range)),
-      ({ instance }) => instance,
-    )
+    const inRange = all.filter((one) => isIn(one, range))
+    const byInstance = groupBy(inRange, ({ instance }) => instance)
     return {
       member: this.#platform.member.status().identity.memberId,
       candidates: candidatesOf(all, range),

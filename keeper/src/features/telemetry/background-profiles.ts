@@ -76,7 +76,7 @@ export class BackgroundProfiles implements Controller {
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
       .flatMap(([role, processes]) => {
         const share = readRole(store, role).profileShare
-        // A share that the role file sets holds in each period, and at once.
+        // A share from the role file applies in each period, without the cooldown, and takes effect at once.
         const restPeriods = share === undefined ? COOLDOWN_PERIODS : onlyRole ? 0 : 1
         return dueInPeriod(processes, period, share)
           .filter(({ id }) => (this.#takenIn.get(id) ?? -Infinity) + restPeriods <= period)

@@ -30,7 +30,7 @@ export const canaryComparison =
     const [now, without] = taken.map(({ profile = '' }) => unpackProfile(Buffer.from(profile, 'base64')))
     if (!now || !without || isOfNode(now) !== isOfNode(without))
       return { ...names, error: 'the profiles of Go and Node cannot be compared' }
-    const found = dearerFunction(without, now)
+    const found = costlierFunction(without, now)
     const named = found && { name: cut(found.name), place: cut(placeOf(frameOf(found))) }
     const costs = found && { cost: found.cost, costWithout: found.before.cost }
     return { ...names, id: taken[0].id ?? '', ...named, ...costs }
@@ -39,12 +39,12 @@ export const canaryComparison =
 const cut = (text: string): string => text.slice(0, limits.eventTextChars)
 
 /** The function that is clearly more expensive in `now`, and not just because that process has more work. */
-export function dearerFunction(before: Profile, now: Profile): ComparedFunction | undefined {
+export function costlierFunction(before: Profile, now: Profile): ComparedFunction | undefined {
   const all = compareFunctions(before, now)
   const sum = (read: (one: ComparedFunction) => number): number => all.reduce((total, one) => total + read(one), 0)
   const [wholeNow, wholeBefore] = [sum(({ cost }) => cost), sum((one) => one.before.cost)]
   return all.find(({ cost, before: { cost: earlier } }) => {
-    // The other functions tell how much more work the process has, if they do enough to tell.
+    // The other functions show how much more work the process has, unless their cost is too small to measure.
     const rest = wholeBefore - earlier
     const expected = earlier * (rest >= GROWTH_MIN ? Math.max(1, (wholeNow - cost) / rest) : 1)
     const deviation = Math.sqrt(((cost + expected) * SAMPLE_MS) / now.durationMs)

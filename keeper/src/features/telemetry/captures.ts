@@ -2,13 +2,14 @@ import { randomUUID } from 'node:crypto'
 import { previousRelease } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { isSupervisor } from '../../model/process.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { outdatedOf } from '../../model/versions.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { CallHandler } from '../../session/stream/calls.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
-import { mayBeGo, runtimeOf } from './runtimes.js'
 import { switchedOff } from './switch.js'
 import { orderKinds, type ProfileKind } from './types.js'
 
@@ -113,7 +114,7 @@ export class Captures {
     const session = this.#sessions.at(instance)
     if (!session?.connected) throw new KeeperError('E_CONNECTION', 'the process is not connected')
     const outdated = outdatedOf(session.identity)
-    // An outdated SDK does not judge whether a profile that nobody asked for would pause its process for too long.
+    // An outdated SDK does not check whether an automatic profile would pause its process for too long.
     if (outdated && (outdated.isRefused || background))
       throw new KeeperError('E_UNSUPPORTED', `its SDK or agent must be upgraded to ${previousRelease.number} or later`)
     const id = randomUUID()
@@ -177,3 +178,15 @@ export class Captures {
     }
   }
 }
+
+/** `program`: an agent or `keeper exec` holds its session, and can profile it if it is a Go program with `pprof`. */
+export type Runtime = 'node' | 'go' | 'program' | 'other'
+
+export function runtimeOf(identity: ProcessIdentity | undefined): Runtime {
+  if (isSupervisor(identity)) return 'program'
+  if (identity?.sdk.startsWith('keeper-go ')) return 'go'
+  return identity?.sdk.startsWith('@keeper/sdk ') ? 'node' : 'other'
+}
+
+/** Such a process also takes profiles of different kinds at the same time. */
+export const mayBeGo = (runtime: Runtime): boolean => runtime === 'go' || runtime === 'program'

@@ -26,13 +26,12 @@ import { faultsOf, notNumbersOf, readReadings } from './readings.js'
 import { countRequests, errorReadingOf } from './request-counts.js'
 import { RevisionSums } from './revisions.js'
 import { Rises } from './rises.js'
-import { Samples } from './samples.js'
+import { Samples, usageOf } from './samples.js'
 import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
 import { switchedOff } from './switch.js'
 import type { CompareCanary, ProblemProfiler } from './types.js'
 import { UnaskedProfiles } from './unasked.js'
-import { usageOf } from './usage.js'
 
 export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   /** The file for this member's resource totals by revision. Samples are saved beside it. Undefined: save nothing. */
@@ -83,10 +82,8 @@ export function telemetryFeature(
   const firstProfiles = every('first profiles', limits.firstProfileCheckMs, async () => {
     // Not awaited, because a capture takes longer than the interval.
     const list = await kept.list()
-    void background.firstRound(
-      [...sessions.all()].filter(({ path }) => isHere(path)),
-      list,
-    )
+    const here = [...sessions.all()].filter(({ path }) => isHere(path))
+    void background.firstRound(here, list)
   })
 
   return {

@@ -23,7 +23,7 @@ export interface KeptProfile {
   readonly version?: string | undefined
   /** The sum of its stacks: cores, bytes, goroutines or microseconds of waiting. */
   readonly amount?: number
-  /** 0 for a state, such as Go's heap. */
+  /** 0 for a snapshot of a state, such as Go's heap. */
   readonly durationMs?: number
 }
 
@@ -38,7 +38,7 @@ type Needed = (all: readonly KeptProfile[]) => ReadonlySet<string>
 const [INDEX, JOURNAL] = ['index.json', 'added.jsonl']
 const fileOf = (id: string): string => `${id}.pb.gz`
 
-/** An eviction makes room for many profiles: it goes down to this share of the size, and is due an hour after the age. */
+/** An eviction makes room for many profiles. It frees space down to this share of the size limit, and waits an hour past the age limit. */
 const SHARE_AFTER_EVICTION = 0.95
 const AGE_SLACK_MS = 3_600_000
 /** A role's other profiles may take this many times the room of its routine ones. */
@@ -53,9 +53,9 @@ export class KeptProfiles {
   readonly #needed: Needed
   /** Oldest first. Each change waits for the one before it. */
   #all: Promise<readonly KeptProfile[]>
-  /** False while the folder may hold files that the index lacks, or a cut line: at the start, and after a failure. */
+  /** False while the folder may hold files that the index lacks, or a truncated line: at the start, and after a failure. */
   #isTidy = false
-  /** When the oldest profile that is not needed has been kept too long. */
+  /** The time at which the oldest evictable profile exceeds the age limit. */
   #evictsAtMs = 0
 
   constructor(folder: string, needed: Needed = () => new Set()) {
@@ -119,8 +119,8 @@ export class KeptProfiles {
   }
 
   /**
-   * The profiles that stay beside a new one. The role that takes the most room loses its oldest first, so that one
-   * large role does not push out the others, and routine profiles do not push out those of incidents.
+   * Returns the profiles that are kept when one is added. The role that takes the most space loses its oldest first. So one large role does not evict the
+   * others, and routine profiles do not evict those of incidents.
    */
   #staying(all: readonly KeptProfile[], added: KeptProfile, isFull: boolean): KeptProfile[] {
     const newest = all.toReversed()

@@ -1,4 +1,4 @@
-/** Answers questions about stored profiles: one by its id, or those of a time as one. */
+/** Answers queries for stored profiles: one by its id, or all of a time range merged into one. */
 
 import type { KeptProfileResponse, MergeProfilesResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -25,7 +25,7 @@ export interface MergeRequest {
   readonly kind: ProfileKind
   readonly range: TimeRange
   readonly beforeRevision?: number
-  /** False for a tool, which gets only the pprof file, and all processes. People get the three that grew most. */
+  /** False for a tool, which gets only the pprof file, with all processes. A person gets the three processes that grew most. */
   readonly withProfile: boolean
   readonly withPprof: boolean
 }
@@ -43,10 +43,8 @@ export class LookingBack {
 
   /** Returns a stored profile with its baselines. Rejects with E_NOT_FOUND, E_PERMISSION. */
   async one(request: OneRequest, rights: Rights): Promise<KeptProfileResponse> {
-    const {
-      found: [found],
-      unreachable,
-    } = await this.#archive.read([request.id])
+    const { found: all, unreachable } = await this.#archive.read([request.id])
+    const [found] = all
     if (!found) {
       const silent = `no keeper that answers has this profile; ${unreachable.join(', ')} did not answer. Take a new one with \`keeper profile\``
       throw new KeeperError('E_NOT_FOUND', unreachable.length > 0 ? silent : 'no keeper has this profile')
@@ -62,16 +60,16 @@ export class LookingBack {
     }
   }
 
-  /** Merges the profiles of a time. Rejects with E_NOT_FOUND, and as `Merges.run`. */
+  /** Merges the profiles of a time range. Rejects with E_NOT_FOUND, and as `Merges.run`. */
   async merged(request: MergeRequest, rights: Rights, signal: AbortSignal): Promise<MergeProfilesResponse> {
     const { target, kind, range, beforeRevision, withProfile, withPprof } = request
     const filter = { target, kind, ...readerOf(rights) }
-    // What it is compared with must not be part of it.
+    // The baselines from before `beforeRevision` must not be merged into the result.
     const shownFilter = { ...filter, fromRevision: beforeRevision ?? 0 }
     const found = await this.#archive.inRange({ ...shownFilter, range })
     const all = found.candidates.filter((one) => isIn(one, range)).sort((a, b) => b.wallMs - a.wallMs)
     if (!all[0]) throw await this.#nothingIn(request, shownFilter, found)
-    // The newest profile decides between Go's heap, which is a state, and Node's.
+    // The newest profile decides whether Go's heap profiles count, which are states, or Node's.
     const areStates = isState(all[0])
     const everyPeak = areStates ? peaksOf(found.candidates.filter(isState), range) : []
     const peaks = withProfile ? byGrowth(everyPeak).slice(0, limits.profileProcessesMax) : everyPeak
@@ -92,11 +90,8 @@ export class LookingBack {
         comments: found.unreachableMembers.map((name) => `keeper ${name} did not answer: its profiles are missing`),
       }
     }
-    const {
-      outcomes,
-      profile = new Uint8Array(),
-      pprof = new Uint8Array(),
-    } = await this.#merges.run(rights.principal, load, signal)
+    const { outcomes, ...files } = await this.#merges.run(rights.principal, load, signal)
+    const { profile = new Uint8Array(), pprof = new Uint8Array() } = files
     const merged = chosen.filter((_, at) => outcomes[at] === 'merged').reverse()
     if (merged.length === 0) throw new KeeperError('E_NOT_FOUND', 'the files of these profiles are damaged or gone')
     const countOf = (outcome: string): number => outcomes.filter((one) => one === outcome).length
@@ -136,7 +131,7 @@ export class LookingBack {
     return await this.#earlierStates(peaksOf(candidates.filter(isState), range), filter)
   }
 
-  /** What each process had before its peak. For an incident of one that has no other state, its role's stands in. */
+  /** Finds each process's baseline state. For an incident of a process without one, an earlier state of its role is used. */
   async #earlierStates(peaks: readonly Peak[], filter: ProfileFilter): Promise<BaselineProfiles> {
     const baseOf = async ({ peak, base }: Peak): Promise<KeptProfile> => {
       if (base || !isOfIncident(peak)) return base ?? peak
@@ -148,7 +143,7 @@ export class LookingBack {
     return hasGrown(bases, now) ? await this.#archive.asBaselines(bases, []) : none
   }
 
-  /** Says what there is in place of the range. */
+  /** The error for a time range without profiles. It names the nearest profile. */
   async #nothingIn(
     { target, kind, range, beforeRevision }: MergeRequest,
     filter: ProfileFilter,
@@ -162,7 +157,7 @@ export class LookingBack {
       ...(nearest ? [`one is from ${new Date(nearest.wallMs).toISOString()}`] : []),
       ...(unreachableMembers.length > 0 ? [`${unreachableMembers.join(', ')} did not answer`] : []),
     ]
-    // `nearestId` says that the time is known to have none.
+    // `nearestId` is set only if all members have answered, so that the range is known to be empty.
     const details =
       nearest && unreachableMembers.length === 0
         ? { nearestId: nearest.id, nearestDistanceMs: distanceOf(nearest) }

@@ -9,7 +9,7 @@ import { isOfNode } from '../../base/profile/ranking.js'
 import { thinnedFile, thinnedSum } from '../../base/profile/thinning.js'
 
 export interface MergeJob {
-  /** The first that can be read decides whether the profiles of Go or those of Node count. */
+  /** The first readable file decides whether Go's or Node's profiles are merged. */
   readonly files: readonly {
     readonly pprof: Uint8Array<ArrayBuffer>
     readonly instance: string
@@ -19,7 +19,7 @@ export interface MergeJob {
   }[]
   readonly withProfile: boolean
   readonly withPprof: boolean
-  /** How many profiles the time has, for a comment in the pprof file. */
+  /** How many profiles the time range has, for a comment in the pprof file. */
   readonly kept: number
   readonly comments: readonly string[]
 }

@@ -54,5 +54,5 @@ export class Merges {
   }
 }
 
-/** A decoded file is garbage a moment later. It should not outlive the young generation. */
+/** A decoded file becomes garbage at once. It should be collected in the young generation. */
 const YOUNG_MEGABYTES = 96

@@ -11,6 +11,8 @@ import { type ProfileKind, profileKinds } from './types.js'
 
 const PREFIX = '/v1/profiles/'
 
+type Selection = Pick<MergeRequest, 'target' | 'kind' | 'range'>
+
 /** `GET /v1/profiles/ROLE/KIND`: the kept profiles of a time as one pprof file. */
 export class PprofRoute implements Route {
   readonly paths = [`${PREFIX}TARGET`]
@@ -31,7 +33,7 @@ export class PprofRoute implements Route {
     const { pprof } = await this.#past
       .merged({ ...request, withProfile: false, withPprof: true }, rights, signal)
       .catch((thrown) => {
-        // For a scraper, an interval without a profile is no failure, provided that the role gives this kind.
+        // For a scraper, an interval without a profile is not an error, if the role has profiles of this kind.
         if (!query.has('seconds') || !asKeeperError(thrown).details?.nearestId) throw thrown
         return { pprof: emptyPprof(request.kind, request.range.sinceMs) }
       })
@@ -53,11 +55,7 @@ function emptyPprof(kind: ProfileKind, beganMs: number): Buffer {
   return pprofOf({ frames: [], stacks: [], samples: 0, beganMs, durationMs: 0, pauseMs: 0, ...mark })
 }
 
-function readRequest(
-  path: string,
-  query: URLSearchParams,
-  nowMs: number,
-): Pick<MergeRequest, 'target' | 'kind' | 'range'> {
+function readRequest(path: string, query: URLSearchParams, nowMs: number): Selection {
   const form = `a path such as ${PREFIX}push/room/cpu, which ends with one of ${profileKinds.join(', ')}`
   const [, target, last] =
     /^([^/=]+\/[^/=]+(?:\/[^/=]+)?)\/(\w+)$/.exec(decodePath(path.slice(PREFIX.length), form)) ?? []

@@ -20,7 +20,7 @@ export type EncodedProfile = Omit<ProcessProfile, 'profile' | 'pprof'> & {
   readonly profile?: string
   readonly pprof?: string
   readonly pauseMs?: number
-  /** With `error`: another capture was in the way. */
+  /** With `error`: another capture was running. */
   readonly isBusy?: boolean
   readonly kind?: CaptureRequest['kind']
 }

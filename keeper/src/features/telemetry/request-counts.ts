@@ -31,7 +31,7 @@ export function countRequests(session: Session, { selectors, readings, faults, a
   requests.fault = last && (totals.failed < last.failed || totals.all < last.all) ? 'a counter went down' : undefined
   if (!last || requests.fault || last.at === at || (workingSince(session) ?? at) > last.at) return
   const failed = totals.failed - last.failed
-  // Two counters are not read at one moment.
+  // The two counters are not read at the same moment.
   const period = { fromMs: last.at, toMs: at, failed, all: Math.max(failed, totals.all - last.all) }
   requests.periods = withPeriod(requests.periods, period)
   requests.at = at

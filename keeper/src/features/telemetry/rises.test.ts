@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { makeShop } from '../config/testing/shop.js'
-import { dearerFunction } from './canary.js'
+import { costlierFunction } from './canary.js'
 import { Rises } from './rises.js'
 import { UnaskedProfiles } from './unasked.js'
 
@@ -104,5 +104,5 @@ test.each([
     stacks: shares.map((share, at) => [[at], share * 100_000]),
     durationMs: 10_000,
   })
-  expect(dearerFunction(profileOf(before), profileOf(now))?.name).toBe(name)
+  expect(costlierFunction(profileOf(before), profileOf(now))?.name).toBe(name)
 })

@@ -5,14 +5,14 @@ import { roleOf } from '../../model/process.js'
 import type { Sample } from '../../model/samples.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
-import { runtimeOf } from './runtimes.js'
+import { runtimeOf } from './captures.js'
 import type { UnaskedProfiles } from './unasked.js'
 
 const MB = 1024 * 1024
 
 /**
- * A value rises if it exceeds its level by half, where the half counts as `least` or more, and as `most` or less. For
- * `restMs` after a profile, the level is no lower than the value of that profile.
+ * A value rises if it exceeds its level by half of that level, with the half clamped between `least` and `most`. For `restMs` after a profile, the level is at
+ * least the value at that profile.
  */
 const rules = {
   goroutine: { least: 500, most: 10_000, restMs: 120_000 },
@@ -71,7 +71,7 @@ export class Rises {
     }
   }
 
-  /** When many processes rise at once, a few of each role stand for all. */
+  /** Limits the captures. When many processes rise at once, only a few of each role are profiled. */
   #admits(path: string, kind: RiseKind, now: number): boolean {
     this.#recent = this.#recent.filter(({ at }) => now - at < limits.riseWindowMs)
     const role = roleOf(path)
@@ -89,12 +89,12 @@ export class Rises {
       seconds: limits.backgroundProfileSeconds,
       background: { purpose: 'rise' },
     } as const
-    // Another capture was in the way, so the next sample tries again.
+    // Another capture was running, so the next sample tries again.
     if ((await this.#options.unasked.takeHere(request)).isBusy) watched.taken = undefined
   }
 }
 
-/** Undefined if the process gives no such profile unasked. Without a figure of a Go program's heap, its memory stands in. */
+/** Undefined if the process gives no automatic profile of this kind. If a Go program reports no heap size, its RSS is used. */
 function measuredOf(kind: RiseKind, { identity }: Session, sample: Sample): number | undefined {
   const { goroutines, heapBytes, mutexWait, rssBytes } = sample
   if (kind === 'goroutine') return goroutines || undefined

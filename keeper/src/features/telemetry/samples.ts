@@ -12,12 +12,11 @@ import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
 import type { LastHour } from './last-hour.js'
 import { mergeHour } from './merged-hour.js'
-import { isHistogram, shownMetrics } from './readings.js'
+import { isHistogram, shownMetrics, shownReadings } from './readings.js'
 import { recordMetrics } from './recent-metrics.js'
 import { mergeRevisions, type RevisionSums, type SumList } from './revisions.js'
 import { isSlow, SlowNotes } from './slow.js'
 import type { HourPart } from './types.js'
-import { usageOf } from './usage.js'
 
 /** Writes the samples of this member's processes into their rows, and answers queries for the whole cluster. */
 export class Samples {
@@ -124,16 +123,11 @@ export class Samples {
   /** Returns a config's usage by revision, and the usage by version of the role that its name implies. Newest first. */
   async revisions(name: string): Promise<RevisionsResponse> {
     const { answers, unreachable: unreachableMembers } = await this.#revisions.all(name)
-    const revisions = viewsOf(
-      'revision',
-      answers.map((one) => one.revisions),
-    )
+    const ofRevisions = answers.map((one) => one.revisions)
+    const ofVersions = answers.map((one) => one.versions)
     return {
-      revisions: revisions.sort((a, b) => Number(b.revision) - Number(a.revision)),
-      versions: viewsOf(
-        'version',
-        answers.map((one) => one.versions),
-      ).reverse(),
+      revisions: viewsOf('revision', ofRevisions).sort((a, b) => Number(b.revision) - Number(a.revision)),
+      versions: viewsOf('version', ofVersions).reverse(),
       unreachableMembers,
     }
   }
@@ -162,3 +156,26 @@ const viewsOf = (by: 'revision' | 'version', lists: readonly SumList[]): Revisio
     metricsJson: JSON.stringify(shownMetrics(sum.metrics)),
     histograms: Object.entries(sum.metrics).flatMap(([name, one]) => (isHistogram(one) ? [name] : [])),
   }))
+
+/** The newest sample of a process, as clients get it. `now` is monotonic. */
+export function usageOf({ path, identity, samples }: Session, now: number): ProcessUsage | undefined {
+  if (!samples) return undefined
+  const { cpu, rssBytes, lagUs, metrics, heapBytes = 0, gcPauseUs = 0, goroutines = 0, mutexWait = 0 } = samples.newest
+  const stallUs = Math.max(samples.newest.stallUs, samples.earlierStallUs)
+  return {
+    role: roleOf(path),
+    name: identity.instance,
+    version: identity.version ?? '',
+    cpu,
+    rssBytes,
+    lagUs,
+    stallUs,
+    heapBytes,
+    gcPauseUs,
+    goroutines,
+    mutexWait,
+    ageMs: Math.round(now - samples.at),
+    metricsJson: JSON.stringify(shownReadings(metrics)),
+    slow: isSlow({ lagUs, stallUs }),
+  }
+}

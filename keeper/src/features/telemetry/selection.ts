@@ -1,7 +1,6 @@
 /**
- * Chooses the kept profiles that stand for a time. No I/O.
- *
- * Profiles with a duration add up. Go's heap and goroutines are states, which do not: a process counts with its peak.
+ * Chooses the kept profiles that represent a time range. No I/O. Profiles with a duration are added up. Go's heap and goroutine profiles are *states* at one
+ * moment, and cannot be added. For those, each process counts with its largest one, its *peak*.
  */
 
 import { limits } from '../../base/limits.js'
@@ -30,7 +29,7 @@ const GROWTH_MIN = 0.02
 export interface Peak {
   /** Its largest in the range. */
   readonly peak: KeptProfile
-  /** Its smallest other one: of those in the range, and its last ordinary one before. */
+  /** Its smallest other state, among those in the range and its last ordinary one before the range. */
   readonly base: KeptProfile | undefined
   /** One that was taken for a problem in the range. */
   readonly ofProblem: KeptProfile | undefined
@@ -70,7 +69,7 @@ export function evenSample(all: readonly KeptProfile[]): KeptProfile[] {
   const bytes = all.reduce((sum, one) => sum + one.bytes, 0)
   const count = Math.min(limits.mergedProfilesMax, Math.floor((all.length * limits.mergedBytesMax) / bytes))
   if (count >= all.length) return [...all]
-  // The profiles of incidents are few, and the reason to look back.
+  // Profiles of incidents get half of the sample, because they are few and matter most.
   const incidents = spread(all.filter(isOfIncident), Math.floor(count / 2))
   const ordinary = all.filter((one) => !isOfIncident(one))
   const chosen = new Set([...incidents, ...spread(ordinary, count - incidents.length)])
@@ -87,7 +86,7 @@ const spread = <Item>(all: readonly Item[], count: number): readonly Item[] =>
     ? all
     : Array.from({ length: count }, (_, at) => all[Math.floor((at * all.length) / count)] as Item)
 
-/** The part of one member's profiles of a kind that a choice among those of all members needs. */
+/** The profiles of one kind that a member offers for the selection among all members. */
 export function candidatesOf(all: readonly KeptProfile[], range: TimeRange): KeptProfile[] {
   const peaks = byGrowth(peaksOf(all.filter(isState), range)).slice(0, limits.mergedProfilesMax)
   const states = peaks.flatMap(({ peak, base, ofProblem }) => [peak, base ?? peak, ofProblem ?? peak])
@@ -98,7 +97,7 @@ export function candidatesOf(all: readonly KeptProfile[], range: TimeRange): Kep
   return [...new Set([...states, ...last.slice(0, limits.mergedProfilesMax), ...added])]
 }
 
-/** The profiles of a list: the newest, of which those of incidents may take half. */
+/** Selects the profiles for a listing: the newest, with up to half reserved for those of incidents. */
 export function listed(newest: readonly KeptProfile[]): KeptProfile[] {
   const incidents = newest.filter(isOfIncident).slice(0, limits.listedProfilesMax / 2)
   const shown = new Set(

@@ -83,16 +83,10 @@ export class KnownProcesses {
 const isRecent = (wallMs: number, nowMs: number): boolean => Math.abs(nowMs - wallMs) < limits.silentTargetMs
 
 /** Returns the Prometheus target of a process; undefined if it has no usable `addresses.metrics`. */
-export function targetOf({
-  cluster,
-  role,
-  instance,
-  labels,
-  addresses,
-  version,
-}: Pick<ProcessIdentity, 'cluster' | 'role' | 'instance' | 'labels' | 'addresses' | 'version'>):
-  | TargetGroup
-  | undefined {
+export function targetOf(
+  identity: Omit<ProcessIdentity, 'host' | 'pid' | 'sdk' | 'incarnation'>,
+): TargetGroup | undefined {
+  const { cluster, role, instance, labels, addresses, version } = identity
   const [, scheme, host, given, path, query] =
     /^(?:(https?):\/\/)?([^\s/?#@]+?)(?::(\d{1,5}))?(\/[^\s?#]*)?(\?[^\s#]*)?(?:#\S*)?$/.exec(
       addresses.metrics ?? '',

@@ -41,7 +41,7 @@ export interface HourPart {
   readonly points: readonly HourPoint[]
   /** The name of the one process metric that has a history; '' if there is none. */
   readonly metric: string
-  /** What outlives a session. */
+  /** The data that outlives a session. */
   readonly kept: {
     readonly member: string
     readonly starts: readonly { readonly id: string; readonly wallMs: number }[]

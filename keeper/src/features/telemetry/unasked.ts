@@ -1,4 +1,4 @@
-/** Takes the profiles that nobody asked for, unless they could harm the process. */
+/** Takes automatic profiles, which no person asked for, unless they could harm the process. */
 
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -8,9 +8,8 @@ import { readRole } from '../../model/role.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { LocalSessions, Session } from '../../session/stream/session.js'
 import type { Platform } from '../feature.js'
-import { type Background, ofKind } from './captures.js'
+import { type Background, mayBeGo, ofKind, runtimeOf } from './captures.js'
 import { type EncodedProfile, type Profiles, takeTimeoutMs } from './profiles.js'
-import { mayBeGo, runtimeOf } from './runtimes.js'
 import { switchedOff } from './switch.js'
 import type { ProfileKind } from './types.js'
 
@@ -89,7 +88,7 @@ export class UnaskedProfiles {
     return { ...taken, others }
   }
 
-  /** An SDK judges the pause itself, by its heap or its goroutines. This covers a wrong judgement. */
+  /** The SDK estimates the pause itself, by its heap or its goroutines. This check catches a wrong estimate. */
   #harm(session: Session): string | undefined {
     const earlierMs = this.#pauses.get(session) ?? 0
     return earlierMs > limits.problemProfilePauseMsMax

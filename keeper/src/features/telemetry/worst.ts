@@ -5,7 +5,7 @@ import { readRecords } from '../../model/read.js'
 import type { InstanceRecord } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
-import { runtimeOf } from './runtimes.js'
+import { runtimeOf } from './captures.js'
 import { switchedOff } from './switch.js'
 import type { ProfileKind } from './types.js'
 
@@ -19,7 +19,7 @@ const measures: Record<ProfileKind, readonly Measure[]> = {
   mutex: ['mutexWait', 'goroutines', 'cpu'],
 }
 
-/** Sorts paths: those with a problem first, then the worst by the kind's measure. Last come those that cannot give it. */
+/** Sorts paths: processes with a problem first, then the worst by the kind's measure. Those that cannot give this kind come last. */
 export function worstFirst(
   store: StoreReader,
   processes: readonly { readonly path: string; readonly record: InstanceRecord }[],
@@ -36,7 +36,7 @@ export function worstFirst(
     isAble: !switchedOff(store, path) && !(needsGo && runtimeOf(record.identity) === 'node'),
     isTroubled: troubled.has(path),
   }))
-  // A wait of 0 is a value, if the process reports its heap.
+  // A mutex wait of 0 is a measured value if the process reports its heap.
   const lacks = (sample: ProcessUsage, measure: Measure): boolean =>
     measure !== 'cpu' && !Number(sample[measure === 'mutexWait' ? 'heapBytes' : measure])
   const shared = measures[kind].filter(

@@ -28,7 +28,8 @@ export interface NewEntry {
   readonly group?: { readonly key: string; readonly of: string; readonly verb: string; readonly name: string }
 }
 
-type EntryMaker = (event: Event, path: string) => Omit<NewEntry, 'namespace'> | undefined
+type Made = Omit<NewEntry, 'namespace'>
+type EntryMaker = (event: Event, path: string) => Made | undefined
 
 export function entriesOf(events: readonly Event[]): NewEntry[] {
   // A clean leave or a replacement also writes a `lastword` or `instance` record. Its deletions are then no loss.
@@ -62,7 +63,7 @@ const entryMakers: Readonly<Record<string, EntryMaker>> = {
 
 export const recordedKinds = Object.keys(entryMakers) as RecordKind[]
 
-function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
+function joined({ kv, prevKv }: Event): Made | undefined {
   const record: InstanceRecord = decodeRecord('instance', kv.value)
   // An update within the same session is no new join.
   if (prevKv && decodeRecord('instance', prevKv.value).session === record.session) return undefined
@@ -71,7 +72,7 @@ function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined 
 
 const endingBy = { left: 'left', expired: 'silent', replaced: 'replaced' } as const
 
-function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
+function left({ kv, prevKv }: Event): Made | undefined {
   const final = decodeRecord('lastword', kv.value)
   const { identity, why, reason, endedWallMs } = final
   // An agent reports an exit with its reason. A keeper later adds the configs to the record, which is not a new exit.
@@ -85,7 +86,7 @@ function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
 const verbs = { active: 'became active', draining: 'drains' } as const
 
 /** Returns the entry for a process that becomes active, begins to drain, or is lost while it works. */
-function lifeChange({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
+function lifeChange({ type, kv, prevKv }: Event, path: string): Made | undefined {
   const before = prevKv && decodeRecord('life', prevKv.value)
   if (type === 'delete')
     return before && before.state !== 'joined' && before.state !== 'standby'
@@ -97,7 +98,7 @@ function lifeChange({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, '
   return ofProcess(state, verbs[state], path)
 }
 
-function slotTaken({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
+function slotTaken({ type, kv, prevKv }: Event, path: string): Made | undefined {
   if (type === 'delete') return undefined
   const { instance, epoch } = decodeRecord('slot', kv.value)
   // Each new holder gets a greater epoch, so an unchanged epoch means the same holder.
@@ -106,7 +107,7 @@ function slotTaken({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'n
   return { entry: { kind: 'slot', text, names: [instance], about: roleOf(path) } }
 }
 
-function ofProcess(kind: TimelineKind, verb: string, path: string, reason?: string): Omit<NewEntry, 'namespace'> {
+function ofProcess(kind: TimelineKind, verb: string, path: string, reason?: string): Made {
   const [of, instance] = [roleOf(path), instanceOf(path)]
   const entry = {
     kind,
@@ -118,7 +119,7 @@ function ofProcess(kind: TimelineKind, verb: string, path: string, reason?: stri
   return { entry, group: { key: `${kind} ${of} ${verb} ${reason ?? ''}`, of, verb, name: instance } }
 }
 
-function memberChange({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
+function memberChange({ kv, prevKv }: Event): Made | undefined {
   const now = decodeRecord('member', kv.value)
   const text = memberChangeText(now, prevKv && decodeRecord('member', prevKv.value))
   return text === undefined ? undefined : { entry: { kind: 'member', text, names: [now.name] } }
@@ -134,14 +135,14 @@ function memberChangeText(now: MemberRecord, before: MemberRecord | undefined): 
 }
 
 /** Records the secret's name and author, never its value. */
-function secretChange({ type, kv, prevKv }: Event, name: string): Omit<NewEntry, 'namespace'> {
+function secretChange({ type, kv, prevKv }: Event, name: string): Made {
   if (type === 'delete') return { entry: { kind: 'secret', text: `secret ${name} is removed`, names: [name] } }
   const { author, reason } = decodeRecord('secret', kv.value)
   const text = `secret ${name} is ${prevKv ? 'changed' : 'there'}, by ${author}`
   return { entry: { kind: 'secret', text, author, reason, names: [name] } }
 }
 
-const leaseTaken = ({ name, directory }: PublisherLeaseRecord, source: string): Omit<NewEntry, 'namespace'> => ({
+const leaseTaken = ({ name, directory }: PublisherLeaseRecord, source: string): Made => ({
   entry: { kind: 'source', text: `${name} publishes for ${source}, from ${directory}`, source, names: [name] },
 })
 
@@ -150,14 +151,10 @@ const SHOWN = 5
 
 /** The entries of one batch by namespace. Each group is merged at the position of its first entry. */
 export function mergeEntries(all: readonly NewEntry[]): Map<string, TimelineEntry[]> {
-  const merged = (some: readonly NewEntry[]): TimelineEntry[] =>
-    Array.from(groupBy(some, (one) => one.group?.key ?? one).values(), grouped)
-  return new Map(
-    Array.from(
-      groupBy(all, (one) => one.namespace),
-      ([namespace, some]) => [namespace, merged(some)],
-    ),
-  )
+  const merged = new Map<string, TimelineEntry[]>()
+  for (const [namespace, some] of groupBy(all, (one) => one.namespace))
+    merged.set(namespace, Array.from(groupBy(some, (one) => one.group?.key ?? one).values(), grouped))
+  return merged
 }
 
 function grouped(some: readonly [NewEntry, ...NewEntry[]]): TimelineEntry {

@@ -89,10 +89,10 @@ function shownTo(rights: Rights, entry: TimelineEntry, changeSet: () => ChangeSe
   return [{ ...entry, names: readable, text: set ? publishedText(set, some) : `${some}, by ${author}` }]
 }
 
-/** Hides why a change went back, if that quotes a process of another team. */
+/** Hides why a change was reverted, if the reason quotes a process of another team. */
 function withReason(rights: Rights, store: StoreReader, entry: TimelineEntry): TimelineEntry {
   const { kind, code, reason } = entry
-  // What a keeper says in other entries is about their own subject.
+  // In other entries, a keeper's reason is only about the entry's own subject.
   const isOfChange = code === 'reverted' || kind === 'published' || kind === 'held' || kind === 'secret'
   const author = isOfChange ? (entry.author ?? KEEPER_AUTHOR) : undefined
   return { ...entry, reason: reasonFor(rights, store, { author, reason }) }

@@ -11,8 +11,8 @@ import { revisionSuffix } from '../../store/keys/key-range.js'
 import { Sweeper } from '../config/cleanup/sweeper.js'
 import { longClock } from '../config/testing/long-clock.js'
 import { makeShop, put, type Shop } from '../config/testing/shop.js'
+import { refusalNotes } from './feature.js'
 import { recorder as controller } from './recorder.js'
-import { refusalNotes } from './refusals.js'
 import { eventsAfter, startOfLast, surplusEvents } from './timeline.js'
 
 const recorderOf = ({ member }: Shop, memberName = 'n1', term = 1) =>

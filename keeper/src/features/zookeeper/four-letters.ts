@@ -202,7 +202,7 @@ export function answerWord(word: string, context: WordContext, client: Credentia
   if (word === 'isro') return serves ? 'rw' : 'null'
   const report = reports[word]
   if (!report) {
-    // Tools know an absent word by the first line, which is ZooKeeper's.
+    // Tools detect an unsupported word by the first line, so that line is ZooKeeper's.
     const known = ['ruok', 'isro', ...Object.keys(reports)].sort().join(', ')
     return `${word} is not executed because it is not in the whitelist.\nKeeper has no setting for that list, and answers ${known}.\n`
   }

@@ -18,7 +18,7 @@ export const limitsOf = (options: Pick<ZooKeeperOptions, 'requestBytesMax' | 'ti
   timeoutMsMax: options.timeoutMsMax ?? limits.zkTimeoutMsMax,
 })
 
-/** The question by which members learn each other's limits. */
+/** The call by which members learn each other's limits. */
 export const portsCall = ({ member }: Platform, options: ZooKeeperOptions | undefined): PortsCall =>
   new MemberCall(member, 'zookeeper.limits', () => ({
     member: readMemberName(member.store, member.status().identity.memberId),

@@ -115,7 +115,7 @@ export class ZooKeeperPort {
       member.onApplied(({ treeEvents = [] }) => this.#deliver(treeEvents)),
       // A snapshot brings no events. The clients reconnect, and `setWatches` finds what they missed.
       member.onReplaced(() => this.#closeConnections()),
-      // Their watches would fire late or never. The sessions go on at another member.
+      // In trouble, watches would fire late or never. So the connections close, and the sessions continue at another member.
       member.onTrouble((trouble) => trouble && trouble.clients !== 'stay' && this.#closeConnections()),
     )
     this.#sweep()

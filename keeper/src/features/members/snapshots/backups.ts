@@ -11,8 +11,8 @@ import { type Actor, bySystem, transact } from '../../../runtime/transact.js'
 export type Backup = Pick<SnapshotHeader, 'clusterId' | 'storeEpoch' | 'wallMs'>
 
 /**
- * Records a backup, unless a newer one is recorded. Returns the error that kept it from doing so, after
- * `limits.backupRecordMs` at most: a snapshot is worth most when the cluster can write nothing.
+ * Records a backup, unless a newer one is recorded. Returns the error if that fails. It waits `limits.backupRecordMs` at most, because a snapshot must also
+ * succeed when the cluster cannot write.
  */
 export async function recordBackup(actor: Actor, backup: Backup): Promise<KeeperError | undefined> {
   const over = new AbortController()

@@ -4,14 +4,16 @@ import { createHash, randomBytes } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { access, readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { briefList } from '../../../base/brief-list.js'
 import { systemClock } from '../../../base/clock.js'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { syncFolder } from '../../../base/platform.js'
 import { systemRandom } from '../../../base/random.js'
 import type { SealingKeys } from '../../../base/sealing.js'
-import { readRecord } from '../../../model/read.js'
+import { readRecord, readRecords } from '../../../model/read.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { type UnreadableSecret, unreadableSecretsIn } from '../../../model/unreadable-secrets.js'
 import { decodeSnapshot, type SnapshotHeader } from '../../../node/snapshots/format.js'
 import { isFreshEpoch, mintEpoch, type OldState, rebuild, storeOf } from '../../../node/snapshots/rebuild.js'
 import { LevelDisk } from '../../../storage/files/level-disk.js'
@@ -20,7 +22,6 @@ import type { MemberDisk, MemberIdentity } from '../../../storage/types.js'
 import { decodeBatch } from '../../../store/commands/command-codec.js'
 import type { StoreReader } from '../../../store/types.js'
 import { idOfName } from '../setup.js'
-import { type Revived, revivedIn, unreadableError } from './revived.js'
 
 export interface RestoredMember {
   readonly name: string
@@ -64,16 +65,8 @@ export async function examineSnapshot(
  * Creates a member's data folder from a snapshot. Folders restored from the same file with the same founders and epoch
  * form one cluster. Rejects with E_DATA_EXISTS, E_SECRET_KEY, E_INVALID_ARGUMENT, or as `examineSnapshot` does.
  */
-export async function restoreSnapshot({
-  file,
-  dataDir,
-  name,
-  founders = [],
-  epoch,
-  sealingKeys,
-  allowsUnreadableSecrets,
-  onProgress,
-}: RestoreOptions): Promise<Restored> {
+export async function restoreSnapshot(options: RestoreOptions): Promise<Restored> {
+  const { file, dataDir, name, founders = [], epoch, sealingKeys, allowsUnreadableSecrets, onProgress } = options
   if (founders.length > 0 && !founders.some((founder) => founder.name === name))
     throw invalidArgument(`--initial-cluster does not name ${name}, this member`)
   await expectEmpty(dataDir)
@@ -264,3 +257,29 @@ async function* counted<T>(
 
 const clusterIdOf = (idParts: readonly string[]): string =>
   createHash('sha256').update(idParts.join('\n')).digest('hex').slice(0, 16)
+
+/** The parts of a restored state that an operator must check. */
+export interface Revived {
+  /** The tokens that are valid in the restored state, including any that were revoked after the snapshot. */
+  readonly tokens: readonly string[]
+  readonly unreadableSecrets: readonly UnreadableSecret[]
+}
+
+function revivedIn(store: StoreReader, keys: SealingKeys | undefined, nowMs: number): Revived {
+  const tokens = readRecords(store, DEFAULT_NAMESPACE, 'token').flatMap(({ record: { name, revokedMs, endsMs } }) =>
+    revokedMs === undefined && endsMs > nowMs ? name : [],
+  )
+  return { tokens: tokens.sort(), unreadableSecrets: unreadableSecretsIn(store, keys) }
+}
+
+function unreadableError({ unreadableSecrets: all }: Revived): KeeperError {
+  const names = all.map(({ name }) => name)
+  const keys = [...new Set(all.map(({ key }) => key))]
+  return new KeeperError(
+    'E_SECRET_KEY',
+    `nothing is restored, because the secrets ${briefList(names, NAMES_SHOWN)} need the key ${briefList(keys)}: give the keepers' --secret-key-file with that key in it. If the key is lost, --allow-unreadable-secrets restores the rest`,
+    { names, keys },
+  )
+}
+
+const NAMES_SHOWN = 50

@@ -52,7 +52,7 @@ export function snapshotService(context: Platform, calls: Calls): SnapshotsHandl
         if (!sink.send(piece)) await sink.writable()
       }
       if (needsConfirm) return
-      // The only evidence about this client is that it takes all pieces, and then still waits for the end.
+      // This client sends no confirmation. The backup counts if the client takes all pieces, and is still connected afterwards.
       await sink.flushed?.()
       await delay(clock, limits.backupSettleMs, signal)
       await record(backup)

@@ -22,7 +22,7 @@ export interface BridgedChild extends ParsedChild {
 export class Children {
   readonly path: string
   readonly format: InstanceFormat
-  /** The line's `address`. A child that has an address of this name stands for that one. */
+  /** The line's `address`. A child that has an address with this name is indexed under that address. */
   readonly addressName: string | undefined
   /** By path: why a child is not imported as an instance. */
   readonly faults = new Map<string, string>()
@@ -110,7 +110,7 @@ export class Children {
       this.faults.set(path, `${leftOut}, because it needs ${expected}: correct its writer, or the line's \`format\``)
     if (parsed && owner === 'nobody')
       this.faults.set(path, `${leftOut}, because it is not ephemeral: delete it, or register it as an ephemeral node`)
-    // A session's disabled child keeps its address, because a child of the bridge there would bring the requests back.
+    // A session's disabled child keeps its address. Otherwise the bridge would write an enabled child for that address.
     return parsed && (owner === 'session' || !parsed.isDisabled) ? { ...parsed, path, owner, sinceMs } : undefined
   }
 }

@@ -6,8 +6,16 @@ import { type HostPort, hostPortOf, parseHostPort } from '../../../base/address.
 import { limits } from '../../../base/limits.js'
 import type { InstanceFormat, RoleLine } from '../../../model/bridge.js'
 import { type Presence, plainAddress, type RosterProcess } from '../../../model/presence.js'
-import { type Fields, fieldsOf, parseFields } from './fields.js'
-import { type Factors, payloadTraffic, type TrafficShare, urlTraffic, vectorTraffic } from './traffic.js'
+import {
+  type Factors,
+  type Fields,
+  fieldsOf,
+  parseFields,
+  payloadTraffic,
+  type TrafficShare,
+  urlTraffic,
+  vectorTraffic,
+} from './traffic.js'
 
 /** The key of a child's address in an instance's `addresses`, unless its line in the bridge file names another. */
 export const DEFAULT_ADDRESS = 'tcp'

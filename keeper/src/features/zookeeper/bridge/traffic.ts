@@ -2,7 +2,6 @@
 
 import { limits } from '../../../base/limits.js'
 import { plainAddress } from '../../../model/presence.js'
-import { type Fields, fieldsOf, parseFields } from './fields.js'
 
 /** The share of requests that an instance gets. */
 export interface TrafficShare {
@@ -17,7 +16,7 @@ const DEFAULT_WEIGHT = 100
 
 const boundedWeight = (weight: number): number => Math.min(limits.weightMax, Math.max(0, weight))
 
-/** Java reads a number or a boolean into a map of strings as its text. */
+/** Converts as Java does, which reads a number or a boolean in a map of strings as text. */
 const textOf = (value: unknown): string => (typeof value === 'object' || value === undefined ? '' : String(value))
 
 /** Reads the payload of a Curator instance, in which Spring and Dubbo keep their flags. */
@@ -41,7 +40,7 @@ function dubboTraffic(parameters: Fields): TrafficShare {
   return { isDisabled: !isEnabled, ...(/^[-+]?\d+$/.test(weight) && { weight: boundedWeight(Number(weight)) }) }
 }
 
-/** The start of the name of a ServerSet's child that weighs the members, and is no member itself. */
+/** The name prefix of a ServerSet's child that holds the weights of the members, and is not a member itself. */
 export const VECTOR_PREFIX = 'vector_'
 
 /** The product of weights at which Finagle drops a member. */
@@ -80,4 +79,20 @@ export function vectorTraffic(all: Factors, selectors: readonly string[]): Traff
   // Rounding must not turn a small weight into 0, which gets no requests.
   const weight = product > 0 ? boundedWeight(Math.max(1, Math.round(product * DEFAULT_WEIGHT))) : 0
   return product === DROPPED ? { isDisabled: true } : { weight }
+}
+
+/** The members of an object in the JSON of a client's node, which may have any shape. */
+export type Fields = Readonly<Record<string, unknown>>
+
+/** The members of an object; none for any other value. */
+export const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : {}
+
+/** The members of the object in a JSON text; none for any other text. */
+export function parseFields(data: string): Fields {
+  try {
+    return fieldsOf(JSON.parse(data))
+  } catch {
+    return {}
+  }
 }

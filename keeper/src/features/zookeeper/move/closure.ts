@@ -135,7 +135,7 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   tx.treeEdits.push({ kind: 'import', root, zxid, nodes: marked })
 }
 
-/** The nodes at `root` are no longer those of a finished move above it, so that move does not protect them. */
+/** Excludes `root` from the finished moves above it, because its nodes no longer come from those moves. */
 function leaveOutOfMoves(tx: Tx, root: string): void {
   for (const { path, record } of tx.list('tree-move')) {
     const { moved } = record
