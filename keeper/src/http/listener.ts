@@ -104,7 +104,7 @@ interface Exchange {
 /** Checks the permission for the path, then passes the request to its route. */
 async function serve({ request, response, path, mutual, limiter }: Exchange, sources: HttpSources): Promise<void> {
   const { routes = [], access = openGate, logger = silentLogger, metrics } = sources
-  // A keeper that starts knows no token yet, and a client may take a 401 for final.
+  // A starting keeper knows no token yet, and a client may treat a 401 as final.
   if (!sources.routes && path !== '/metrics') return sendText(request, response, noRoute([], sources))
   const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
   const route = routes.find(({ paths }) => paths.some((one) => one === known))

@@ -57,7 +57,7 @@ export class LoopDelays {
       const now = this.#clock.monotonic()
       const lateMs = now - at - sleepMs
       const workedMs = now - at - (this.#idleMs() - idleMs)
-      // A stall may end between two distant samples. But a loop at rest has no other work, so its work is the stall.
+      // A stall may end between two distant samples. An idle loop has no other work, so its busy time is the stall.
       this.#record(Math.max(0, lateMs, isAtRest ? workedMs - loopSampleMs : 0))
       for (let ms = 2 * loopSampleMs; ms <= sleepMs; ms += loopSampleMs) this.#record(0)
       // A freeze of the whole process, as by a CPU quota, does not count as busy time. Only the late sample shows it.

@@ -25,7 +25,7 @@ export interface Route {
   answer(asked: Asked): Promise<Answer>
   /** Default: JSON. */
   errorAnswer?(error: KeeperError): Answer
-  /** Answers the long polls that wait with this error, because their change may never come here. */
+  /** Ends the waiting long polls with this error, because this member may never see their change. */
   abandon?(error: KeeperError): void
 }
 

@@ -28,12 +28,12 @@ export interface Proposer {
  */
 export type Alarm = 'quota' | 'disk-low' | 'cluster-disk-low'
 
-/** What keeps a member from making progress like the others. */
+/** The reason why a member makes less progress than the others. */
 export interface Trouble {
   readonly kind: 'disk-hung' | 'disk-slow' | 'keeper-behind' | 'keeper-cut-off' | 'keeper-starved'
   /** For people, such as "a synced write takes about 300 ms". */
   readonly reason: string
-  /** `move`: they are better off at another member. `refused`: they also get no answer here but an error. */
+  /** `move`: clients should use another member. `refused`: this member also answers their requests with an error. */
   readonly clients: 'stay' | 'move' | 'refused'
   /** The time since the member was last without trouble. */
   readonly lastedMs: number

@@ -1,4 +1,4 @@
-/** Makes a step of the cluster time harmless: says when one must wait, and mends the timestamps after a step back. */
+/** Protects deadlines from a step of the cluster time: says when a step must wait, and corrects timestamps after a step back. */
 
 import type { Report } from '@keeper/agent'
 import { delay } from '../base/clock.js'
@@ -43,7 +43,7 @@ const timedKinds = [
 ] as const satisfies RecordKind[]
 type TimedKind = (typeof timedKinds)[number]
 
-/** The fields that hold something else: firings, deadlines, times by the clock of a host, and what users wrote. */
+/** The fields that are not such timestamps: firings, deadlines, times by the clock of a host, and users' values. */
 const untimedFields: ReadonlySet<string> = new Set([
   'job',
   'exits',
@@ -73,8 +73,8 @@ function newestStampOf(record: object): number {
 }
 
 /**
- * Moves timestamps that lie in the future back into the past, because nothing that counts from one would ever be due.
- * It looks once in each term, since the keepers may have started with an earlier time, and after each step back.
+ * Moves future timestamps into the past, because a timeout that counts from one would not expire. It runs after each step back, and once in each term, since
+ * the keepers may have started with an earlier time.
  */
 export const futureStamps = (
   actor: Actor,
@@ -110,7 +110,7 @@ async function mend({ member: { store }, clock }: Actor, scope: Scope, stepMs: n
     }
     await delay(clock, 0, scope.signal)
   }
-  // One distance for all keeps their order. Without a known step, the newest timestamp becomes the present.
+  // All timestamps move by the same amount, which keeps their order. Without a known step, the newest one becomes the present.
   const byMs = Math.ceil(found.reduce((most, { aheadMs }) => Math.max(most, aheadMs), stepMs))
   for (const batch of batchesOf(found, limits.holdersPerTxnMax))
     await scope.transact((tx) => {

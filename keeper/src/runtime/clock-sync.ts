@@ -33,7 +33,7 @@ interface Reading extends Measurement, Answer {
   readonly id: number
 }
 
-/** The era of a member that has only its own machine's word for the time. */
+/** The era of a member that has its time only from its own machine. */
 const UNSET = 0
 
 export class ClockSync {
@@ -117,7 +117,7 @@ export class ClockSync {
     return uptimeMs ? uptimeMs() - this.clock.monotonic() : 0
   }
 
-  /** Looks at this machine's clocks, and asks the others only if that is due. Returns the time until the next look. */
+  /** Checks this machine's clocks, and asks the other members only if that is due. Returns the time until the next check. */
   async #check(): Promise<number> {
     const last = this.#compared
     if (last && differs(this.clock.machineAheadMs - last.machineAheadMs)) this.#hasNews = true
@@ -167,13 +167,13 @@ export class ClockSync {
     this.#move(this.#offsetOf(source))
   }
 
-  /** No member that answers knows the time, as when all have just started. */
+  /** Sets the time when no member that answers has set it yet, as when all have just started. */
   #set(readings: readonly Reading[]): void {
     const byMs = this.#majorityOf(readings)
     const { leader, role } = this.#options.member.status()
     const ofLeader = readings.find(({ id }) => id === leader)
     if (byMs !== undefined) this.#beginEra(byMs)
-    // Without a majority nobody knows which clock is right, but all must use the same.
+    // Without a majority the right clock is unknown, but all members must use the same one.
     else if (ofLeader) this.#move(this.#offsetOf(ofLeader))
     else if (role === 'leader') this.#beginEra(0)
   }
@@ -214,7 +214,7 @@ export class ClockSync {
     return majorityOf([...own, ...others], voters.length)
   }
 
-  /** This machine's clock is more exact than a measurement, so it counts wherever the measurement allows it. */
+  /** This machine's clock is more exact than a measurement, so it is used if it lies within the measurement's error. */
   #offsetOf(measurement: Measurement): number {
     const { machineAheadMs } = this.clock
     return nearest(measurement, differs(machineAheadMs - measurement.aheadMs) ? 0 : machineAheadMs)

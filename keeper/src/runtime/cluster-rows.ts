@@ -30,7 +30,7 @@ export interface MemberRow {
   readonly atUnixMs?: number
 }
 
-/** Whether a row from the log alone is of use. It is not once the member of its process has answered for it. */
+/** Whether a row from the log alone is needed. It is not once the member of its process has answered. */
 export type Needed = (member: MemberId, since: number) => boolean
 
 /** A list of which each member holds a part. */
@@ -109,7 +109,7 @@ export class ClusterRows<T extends MemberRow, Query extends object = object> {
     const { after = '' } = query
     if (after === '') await this.#source.hold?.(query)
     const { trouble } = member.status()
-    // Its processes have moved, and it cannot know that.
+    // This member's processes have moved to other members, and it cannot know that.
     if (trouble?.clients === 'refused') throw new KeeperError('E_UNAVAILABLE', trouble.reason)
     const ownId = this.#ownId
     const rows = this.#source.rows(query, (id) => id === ownId).filter((row) => row.member === ownId)

@@ -148,7 +148,7 @@ export class Controllers {
   }
 
   failingHere(): string[] {
-    // All writes fail at a member that refuses them, and its trouble is the problem.
+    // A member that refuses writes fails every controller. Its trouble is reported instead.
     return this.#options.member.status().trouble?.clients === 'refused' ? [] : [...this.#failing.values()]
   }
 

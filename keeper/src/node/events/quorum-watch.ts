@@ -83,7 +83,7 @@ export class QuorumWatch {
       await this.#member.linearizableRead({ signal })
       return 0
     } catch (thrown) {
-      // If the others have a quorum, they have a better answer than an old one.
+      // If the other members have a quorum, the client should get a current answer from them instead.
       const mayBeOld = orOld && this.#member.status().trouble?.clients !== 'refused'
       if (!mayBeOld || signal.aborted || asKeeperError(thrown).code !== 'E_UNAVAILABLE') throw thrown
       return this.#lost?.wallMs ?? begun

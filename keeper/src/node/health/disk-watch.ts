@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js'
 
-/** A disk is slow if so many writes in a row are. */
+/** A disk is slow if this many writes in a row are slow. */
 const writesInARow = 3
 
 /** Measures the synced writes of the log, which come one at a time. */

@@ -29,7 +29,7 @@ export interface HealthParts {
   readonly lacksRoomForSnapshot: () => boolean
   /** The age of the oldest request that the leader has not answered. */
   readonly unansweredMs: () => number
-  /** Asks for a synced write that changes nothing. */
+  /** Requests a synced write that changes nothing, to measure the disk. */
   readonly probeDisk: () => void
 }
 
@@ -37,10 +37,10 @@ export interface HealthParts {
 const writesPerElection = 4
 const electionsUntilCutOff = 3
 
-/** Judges this member by its progress, and hands the lead to a member that does much better. */
+/** Measures this member's progress, and transfers leadership to a member that does much better. */
 export class MemberHealth {
   readonly disk: DiskWatch
-  /** Called when the kind of the trouble changes, or what follows from it. */
+  /** Called when the kind of the trouble changes, or its effect on clients. */
   readonly changed = new Listeners<[trouble: Trouble | undefined]>()
   readonly #parts: HealthParts
   readonly #tickMs: number
@@ -48,10 +48,10 @@ export class MemberHealth {
   readonly #load: LoadWatch
   readonly #exchange: VitalsExchange
   #diagnosis: Diagnosis | undefined
-  /** When the trouble began, and when a leader last handed over because of its own, by the monotonic clock. */
+  /** When the trouble began, and when a leader last transferred leadership because of its own trouble, by the monotonic clock. */
   #troubledAt = 0
   #handedOverAt = Number.NEGATIVE_INFINITY
-  /** These times are those of `LoadWatch.responsiveMs`, so a pause of this process is no trouble. */
+  /** These times are by `LoadWatch.responsiveMs`, so that a pause of this process does not count as trouble. */
   #hadLeaderAt: number
   #progress: { readonly applied: number; readonly at: number }
   #term = { number: 0, at: 0 }
@@ -129,7 +129,7 @@ export class MemberHealth {
     const { raw, applied, isLogFull, isDiskLow, nameOf, others } = this.#parts
     const { unanswering } = this.#exchange
     if (unanswering.has(raw.leader)) {
-      // Its silence began with the oldest request that it owes, not with the question for its vitals.
+      // The leader has been silent since its oldest unanswered request, not only since the request for its vitals.
       const silentMs = this.#parts.unansweredMs() - limits.leaderSilenceMs
       this.#hadLeaderAt = Math.min(this.#hadLeaderAt, this.#now - silentMs)
     } else if (raw.leader !== NONE) this.#hadLeaderAt = this.#now
@@ -173,8 +173,8 @@ export class MemberHealth {
   }
 
   /**
-   * A leader that is only a little slow waits until that has lasted, and rests after any hand-over: its slowness may
-   * come from leading, and would then follow the lead around.
+   * A leader that is only a little slow waits until the slowness has lasted, and waits again after any transfer. Leading itself may cause the slowness, and
+   * leadership would then move for ever.
    */
   get #handsOver(): boolean {
     const diagnosis = this.#diagnosis
@@ -203,7 +203,7 @@ export class MemberHealth {
 
   #vitals(): Vitals {
     const { disk, trouble } = this
-    // A disk that the members share stalls them all, so here a single slow write counts sooner.
+    // A shared disk stalls all members, so a single slow write is reported to the others at a lower threshold.
     const writeMs = disk.newestMs >= limits.diskSickMs ? disk.newestMs : disk.usualMs
     return {
       writeMs: disk.idleMs <= limits.vitalsFreshMs ? writeMs : undefined,

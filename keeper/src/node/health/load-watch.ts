@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 
-/** Measures how late this member's ticks come, and tells its own work from time in which it did not run. */
+/** Measures how late this member's ticks are, and separates its own work from time in which it did not run. */
 export class LoadWatch {
   readonly #clock: Pick<Clock, 'monotonic'>
   readonly #tickMs: number
@@ -31,7 +31,7 @@ export class LoadWatch {
     return Math.min(this.#clock.monotonic(), this.#tickedAt + this.sleepMs) - this.#lateMs
   }
 
-  /** The share of the time that the process waits for a CPU; 0 unless that lasts. One long pause is one window. */
+  /** The share of the time that the process waits for a CPU; 0 unless that lasts for several windows. One long pause counts as one window. */
   get starvedShare(): number {
     return this.#starvedWindows >= limits.starvedWindowsMin ? this.#lostShare : 0
   }

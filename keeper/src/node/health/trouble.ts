@@ -1,16 +1,16 @@
-/** Decides from measurements what is wrong with a member, and what follows from that. It does no I/O. */
+/** Decides from measurements which trouble a member has, and what its clients should do. It does no I/O. */
 
 import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Trouble } from '../types.js'
 
 export interface Vitals {
-  /** The time that a synced write takes; absent if the last one is too long ago to say anything. */
+  /** The time that a synced write takes; absent if the last write is too old to be meaningful. */
   readonly writeMs?: number | undefined
   readonly isStarved: boolean
   readonly isBehind: boolean
   readonly hasLeader: boolean
-  /** True while it leads, and tries to hand that over. */
+  /** True while the member leads, and tries to transfer leadership. */
   readonly handsOver: boolean
   readonly trouble?: Trouble | undefined
 }
@@ -79,7 +79,7 @@ export function diagnose(own: Measures, others: Others): Diagnosis | undefined {
     const running = betterBy(({ isStarved, trouble }) => !isStarved && trouble === undefined)
     return diagnosis('keeper-starved', reason, running, 'stay')
   }
-  // This is the usual speed of some disks, so it counts only beside faster ones.
+  // Some disks are always this slow, so it is trouble only if other members have faster ones.
   const isSlower = own.writeMs >= limits.diskSlowMs && !own.isBusy && faster.length > 0
   return isSlower ? diagnosis('disk-slow', slowDisk, faster, 'stay') : undefined
 }

@@ -18,8 +18,8 @@ const encode = (vitals: Vitals): Uint8Array => encodeText(JSON.stringify(vitals)
 const decode = (body: Uint8Array): Vitals => JSON.parse(decodeText(body)) as Vitals
 
 /**
- * Exchanges vitals with the other members, outside the log. The question carries the asker's own, so the others learn
- * of a member that hears nothing, and of trouble that keeps the log from growing.
+ * Exchanges vitals with the other members, outside the log. A request carries the sender's own vitals. So the others learn of a member that receives no
+ * messages, and of trouble that keeps the log from growing.
  */
 export class VitalsExchange {
   readonly #parts: ExchangeParts

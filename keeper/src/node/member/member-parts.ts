@@ -271,7 +271,7 @@ export function assemble(
       unansweredMs: () =>
         Math.max(writePath.forwarding.unansweredTicks, reads.unansweredTicks, renewals.unansweredTicks) *
         settings.tickMs,
-      // A damaged folder stays unchanged for as long as possible, and a low disk keeps its room for entries.
+      // No probe for a damaged folder, which should stay unchanged, or for a low disk, which needs its space for entries.
       probeDisk: () => {
         if (!recovery.active && !disk.space().low) loop.probe()
       },

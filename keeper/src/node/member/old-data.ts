@@ -1,4 +1,4 @@
-/** What a member does with data from before the previous release, and with the peers of such releases. */
+/** Handles data from before the previous release, and peers that run such releases. */
 
 import { CLUSTER_VERSION, previousRelease, waysToUpgrade } from '../../base/cluster-versions.js'
 import { KeeperError } from '../../base/errors.js'
@@ -8,7 +8,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { MemberId } from '../../raft/types.js'
 import type { CommandBody, StoreReader } from '../../store/types.js'
 
-/** Version 0 says nothing yet: the cluster is new, or this member has not got its state. */
+/** Version 0 is not old: the cluster is new, or this member has not received its state yet. */
 const isOld = (version: number): boolean => version > 0 && version < previousRelease.clusterVersion
 
 /** A young cluster may have stored its members, and not yet its version. */
@@ -49,8 +49,8 @@ export interface FirstVersionParts {
 }
 
 /**
- * Raises a new or old cluster to the version of the previous release, without waiting for absent members. Reads and
- * writes wait for that entry, so no feature meets a lower version. A keeper without peers gets its own at once.
+ * Raises a new or old cluster to the version of the previous release, without waiting for absent members. Reads and writes wait for that entry, so no feature
+ * sees a lower version. A keeper without peers proposes its own version at once.
  */
 export class FirstVersion {
   readonly #parts: FirstVersionParts
@@ -78,8 +78,8 @@ export class FirstVersion {
     try {
       await confirm()
       if (this.#isReached) return
-      // Peers may have connected before the log had shown its age. The entry would halt an old one, so it is proposed
-      // only if a quorum remains without them.
+      // Peers may have connected before this member knew that its data is old. The entry would halt an old peer, so it is proposed only if a quorum remains
+      // without such peers.
       recheckPeers()
       await confirm()
     } catch (thrown) {

@@ -28,9 +28,9 @@ export interface ReadyHost {
 const roundsBeforeYieldMax = 16
 
 /**
- * Processes Raft's Ready: persist, send, apply, advance. MsgApp is sent before the write is durable, so that followers
- * write in parallel with the leader (Raft thesis §10.2.1). Votes and acknowledgements wait for the disk. Work that
- * arrives during a write goes into the next round at once. During a slow write, what needs no disk goes on.
+ * Processes Raft's Ready: persist, send, apply, advance. MsgApp is sent before the write is durable, so that followers write in parallel with the leader (Raft
+ * thesis §10.2.1). Votes and acknowledgements wait for the disk. Work that arrives during a write goes into the next round at once. Work that needs no disk
+ * continues during a slow write.
  */
 export class ReadyLoop {
   readonly #raw: RawNode

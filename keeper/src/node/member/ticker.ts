@@ -13,8 +13,8 @@ export interface TickerHost {
 }
 
 /**
- * The timer of a member. Waking up costs an idle member more than its work does, so at rest one wake-up counts as
- * several ticks. Whatever a tick could time out or judge ends the rest.
+ * The timer of a member. Waking up costs an idle member more than its work does, so at rest one wake-up counts as several ticks. The rest ends as soon as a
+ * tick has something to time out or to check.
  */
 export class Ticker {
   readonly #parts: MemberParts
@@ -43,7 +43,7 @@ export class Ticker {
   #sleep(ticks: number): void {
     if (this.#isStopped) return
     const fullMs = ticks * this.#settings.tickMs
-    // A single member at rest wakes together with the polls of its process. No peer counts on its pace.
+    // An idle single member wakes together with the polls of its process, because no peer expects its heartbeats.
     const sleepMs = ticks > 1 && this.#parts.leadership.isOnlyMember ? untilNext(this.#host.clock, fullMs) : fullMs
     this.#parts.health.sleeps(sleepMs)
     this.#cancel = this.#host.clock.setTimer(sleepMs, () => this.#wake(ticks))

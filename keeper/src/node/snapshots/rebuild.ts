@@ -22,7 +22,7 @@ const EPOCHS_PER_SECOND = 10_000
 
 const EPOCHS_PER_DAY = 86_400 * EPOCHS_PER_SECOND
 
-/** Whether an operator's epoch is near a `minted` one. Any other may lie behind that of an earlier restore, or ahead of the next. */
+/** Whether an operator's epoch is near a `minted` one. Any other epoch could be lower than that of an earlier restore, or higher than that of the next. */
 export const isFreshEpoch = (
   given: number,
   minted: number,

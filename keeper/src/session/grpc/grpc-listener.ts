@@ -49,7 +49,7 @@ interface ConnectionState {
   /** True while the last ping on this connection is unanswered. */
   isPingPending: boolean
   bytesWritten: number
-  /** What the slowest link would still have to carry. A ping waits behind it. */
+  /** The bytes that the slowest supported link would still have to send. A ping is queued behind them. */
   backlogBytes: number
   /** The socket's `bytesRead` at the last liveness check. */
   bytesRead: number
@@ -223,7 +223,7 @@ export class GrpcListener implements StreamHost {
 
   #handOver(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, raw: unknown): void {
     this.#inner.emit('stream', stream, headers, flags, raw)
-    // grpc-js listens to a call that it accepts. On one that it has refused, a listener would start the reading.
+    // Only a call that grpc-js has accepted has a listener. On a refused call, adding one would start the reading.
     if (stream.listenerCount('data') > 0) stream.on('data', (chunk: Buffer) => this.received(stream, chunk.length))
   }
 

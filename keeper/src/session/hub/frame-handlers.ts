@@ -58,7 +58,7 @@ export class FrameHandlers {
     if (handler && !builtIn) this.#renewIfDue(session)
   }
 
-  /** A feature's frame stands in for heartbeats that stay away. So a push renews no lease that heartbeats keep. */
+  /** A feature's frame renews the lease only when heartbeats are missing, so that a push causes no extra renewal. */
   #renewIfDue(session: Session): void {
     const { lastSeenAt, beatAt, renewedAt, ttlMs } = session
     const intervalMs = this.#options.parts.pace.heartbeatIntervalMs(ttlMs)

@@ -12,7 +12,7 @@ export class SessionTable implements LocalSessions {
   readonly #parts: HubComponents
   /** Keyed by the session id in decimal, the form that it has in the record's key. */
   readonly #sessions = new Map<string, Session>()
-  /** These have a stream like the others, but are no processes. */
+  /** Companion sessions have a stream like other sessions, but do not count as processes. */
   readonly #companions = new Map<string, Session>()
   /** The sessions of the default namespace, by path. */
   readonly #byPath = new Map<string, Session>()
@@ -112,7 +112,7 @@ export class SessionTable implements LocalSessions {
     session.leaving = true
     try {
       const short = reason.slice(0, this.#parts.limits.eventTextChars)
-      // Only the sentence has the age and the memory of the program.
+      // The program's age and memory are only available in the text of the reason.
       const cause =
         exitCode === undefined ? undefined : { ...causeInSentence(reason), kind: 'exited' as const, exitCode }
       const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }), cause }

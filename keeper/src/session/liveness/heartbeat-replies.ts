@@ -45,9 +45,9 @@ export class HeartbeatReplies {
   }
 
   /**
-   * Notes the newest heartbeat of each session in a batch of renewals. Returns a function that confirms them, but for
-   * the refused ones. The reply to the next heartbeat carries a confirmation. A process that has just moved, or whose
-   * renewal was slow, may not have the time for that, and gets a reply at once.
+   * Notes the newest heartbeat of each session in a batch of renewals. Returns a function that confirms those heartbeats, except for refused sessions. Normally
+   * the reply to the next heartbeat carries the confirmation. A process that has just moved, or whose renewal was slow, may be unable to wait that long, so it
+   * gets a reply at once.
    */
   mark(ids: readonly bigint[]): (refused: ReadonlySet<bigint>) => void {
     const { clock } = this.#parts
@@ -68,6 +68,6 @@ export class HeartbeatReplies {
   }
 }
 
-/** A process that has joined a slow keeper during its trouble may reach no other one, so it stays for a while. */
+/** A process that joined while this keeper was already slow may be unable to reach another keeper, so it stays for a while. */
 const shouldLeave = ({ clients, lastedMs }: Trouble, ageMs: number): boolean =>
   clients === 'refused' || (clients === 'move' && ageMs >= Math.min(lastedMs, limits.slowKeeperStayMs))

@@ -7,7 +7,7 @@ const BEATS_PER_TTL = 3
 /** Share of its TTL that a process waits on average before it reconnects. */
 const RECONNECT_SHARE_MAX = 1 / 20
 
-/** The shares of the TTL between which the time from one routine renewal to the next lies. */
+/** The bounds of the interval between routine renewals, as shares of the TTL. */
 const ROUTINE_SHARES = { least: 1 / 8, most: 1 / 2 }
 /** Share of the TTL for which a routine renewal may wait. It is confirmed before the next heartbeat all the same. */
 const RENEWAL_PAUSE_SHARE = 1 / 15
@@ -26,8 +26,8 @@ export class Pace {
   }
 
   /**
-   * The time between two batches that a renewal accepts, `sinceMs` after the session's last one. A process that sends
-   * often is waiting for a confirmation, and one that is late may be about to expire.
+   * The longest interval between batches that suits a renewal which arrives `sinceMs` after the session's last one. The interval is short for a process that
+   * sends often, which is waiting for a confirmation, and for a late process, whose lease may be about to expire.
    */
   renewalPauseMs(ttlMs: number, sinceMs: number): number {
     const isRoutine = sinceMs >= ttlMs * ROUTINE_SHARES.least && sinceMs <= ttlMs * ROUTINE_SHARES.most

@@ -1,4 +1,4 @@
-/** The parts of a process's row that features write. `Session` is the row, and ends them all with itself. */
+/** The parts of a process's row that features write. `Session` implements the row, so these parts are dropped when the session ends. */
 
 import type { CommandInfo__Output, Life__Output } from '@keeper/proto'
 import type { ErrorPeriod, RequestCounts, Share } from '../../model/error-periods.js'
@@ -25,7 +25,7 @@ export interface RowLife {
   shares?: readonly Share[]
 }
 
-/** The plain facts of a ledger row, which cost nothing to read. */
+/** The fields of a ledger row that are cheap to read. */
 export interface RowConfig extends Pick<LedgerEntry, 'name' | 'wantedRevision' | 'current' | 'atUnixMs'> {
   readonly runRevision: number
 }
@@ -36,7 +36,7 @@ export interface RowConfigs {
   entries(): LedgerEntry[]
   /** The entries whose live value the process does not run. A config that it runs costs one comparison. */
   unapplied(): LedgerEntry[]
-  /** `sent`: each unapplied config is a push that waits for its ack. `other`: `unapplied` has more to say. */
+  /** `sent`: each unapplied config is a push that waits for its ack. `other`: call `unapplied` for the details. */
   progress(): 'applied' | 'sent' | 'other'
 }
 

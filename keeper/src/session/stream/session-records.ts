@@ -227,8 +227,8 @@ export class SessionLog {
   }
 
   /**
-   * True if another process has the instance name, and may have joined after this one. A process sees no revision
-   * beyond the end of its session. So a holder from before that is its predecessor, in a history that went back.
+   * True if another process has the instance name, and may have joined after this process. A process sees no revision after its session has ended. So a holder
+   * that registered at a revision that this process has seen is its predecessor, which reappeared when the store was rolled back.
    */
   #mayBeNewer(holder: KeyValue | undefined, { namespace, identity, seenRevision }: JoiningSession): boolean {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return false
