@@ -69,7 +69,8 @@ func weightOf(wire *uint32) int {
 	return int(*wire)
 }
 
-// advert is what the process tells its callers. life.mu guards it. Its map and its weight are replaced, never changed.
+// advert is what the process publishes to its callers. life.mu guards it. Its map and its weight are replaced, never
+// modified.
 type advert struct {
 	metadata map[string]string
 	weight   *uint32

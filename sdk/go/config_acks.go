@@ -52,7 +52,7 @@ func fitReasons(configs []*pb.HeldConfig) {
 func (c *configs) reportValues(entries []*entry) {
 	for _, e := range entries {
 		if e.isPushed {
-			// Any other state could pass for the answer to another push of this revision.
+			// The keeper could mistake any other state for the answer to another push of this revision.
 			c.ack(e.held.StoreEpoch, e.held.Revision, ackReceived, "", []*entry{e})
 		} else if c.stream != nil {
 			// The keeper would ignore an ack for a last good value from before a restore.

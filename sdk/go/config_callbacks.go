@@ -61,7 +61,7 @@ func (c *configs) record(e *entry, failure string) {
 	case failure != "":
 		e.report(ackFailed, failure)
 	case e.state == ackFailed:
-	// A start that fails with a start-only key ends only by the restart that this report asks for.
+	// A start that fails because of a start-only key needs a restart, and only this report requests one.
 	case e.isUntried && len(e.restartFor) == 0:
 	default:
 		e.report(ackApplied, "")
@@ -95,7 +95,8 @@ func (c *configs) ackOutcome(set *changeSet) {
 	c.ack(set.storeEpoch, set.revision, state, set.failure, named)
 }
 
-// reportRetry reports the outcome of a repeated first call. A config stays failed while another callback owes its value.
+// reportRetry reports the outcome of a repeated first call. A config stays failed until its other callbacks have
+// applied the value too.
 func (c *configs) reportRetry(entries []*entry, failure string) {
 	owed := c.owed()
 	for _, e := range entries {

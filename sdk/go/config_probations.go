@@ -11,25 +11,25 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// probation has configs that came together, and so become good together: once their callbacks have completed.
-// Change sets that share a config share a probation.
+// probation holds configs that arrived together. They become good together, once their callbacks have completed. Change
+// sets that share a config share a probation.
 type probation struct{ entries map[*entry]bool }
 
-// proof is the way of one config's current value into the last-good file.
+// proof tracks a config's current value until it is saved in the last-good file.
 type proof struct {
 	saved     *lastgood.Value // the value in the file
 	probation *probation      // nil once the current value is good
 	running   int             // the sets with the current value whose callbacks have not ended
 	passed    bool            // a set with the current value has completed
 
-	// Until openingEnds, the service may still register OnValue for its start. atOpening was saved before that.
+	// Until openingEnds, a starting service may still register OnValue. atOpening is the value that was saved earlier.
 	openingEnds time.Time
 	atOpening   *lastgood.Value
 }
 
 func (e *entry) isOpening() bool { return time.Now().Before(e.openingEnds) }
 
-// isReplaced reports whether the config is in its opening, and had another value in the last run.
+// isReplaced reports whether openingEnds is still ahead, and the config had another value in the last run.
 func (e *entry) isReplaced() bool {
 	return e.isOpening() && e.atOpening != nil && e.atOpening.Hash != e.held.Hash
 }
@@ -95,8 +95,8 @@ func (c *configs) beginProbation(set *changeSet) {
 	mergeProbations(entries)
 }
 
-// reopen takes back a value that became good before the service had registered OnValue for it, and the rest of its set.
-// It returns the names of the configs that this concerns.
+// reopen puts a value and the rest of its set on probation again, if the value became good before the service
+// registered OnValue for it. It returns the names of the affected configs.
 func (c *configs) reopen(e *entry) (names []string) {
 	if !e.isOpening() || e.atOpening != nil && !e.isReplaced() {
 		return nil
@@ -117,7 +117,7 @@ func (c *configs) reopen(e *entry) (names []string) {
 	return names
 }
 
-// catchUp waits until the file has lost the values that reopen took back, because the callback may end the process.
+// catchUp waits until the reopened values are removed from the file, because the callback may end the process.
 func (c *configs) catchUp(ctx context.Context, names []string) {
 	if len(names) > 0 {
 		// A disk that hangs must not stop the service.
@@ -141,7 +141,8 @@ func (c *configs) endProbation(set *changeSet) {
 	}
 }
 
-// conclude saves the values of a probation. The configs of a failed set stay, and become good with the set that mends it.
+// conclude saves the values of a probation. The configs of a failed set stay on probation, and become good together
+// with the set that corrects the failure.
 func (c *configs) conclude(t *probation, completed bool) {
 	owed := c.owed()
 	entries := slices.Collect(maps.Keys(t.entries))
@@ -174,7 +175,7 @@ func (c *configs) save(e *entry, value *lastgood.Value) {
 	c.store(e)
 }
 
-// store has the last good value of a config written.
+// store schedules a write of a config's last good value.
 func (c *configs) store(e *entry) {
 	value := e.saved
 	if value != nil && e.held != nil {

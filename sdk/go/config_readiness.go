@@ -20,8 +20,8 @@ const (
 	stageRunning
 )
 
-// readiness keeps a value that is new to an instance from being applied until the process is up with it.
-// It only delays a report. The keepers judge a start that fails, by its health and its exits.
+// readiness delays the report that a value new to this instance is applied, until the process is up with that value.
+// The keepers judge a failed start separately, by its health and its exits.
 type readiness struct {
 	stage   stage
 	untried []*entry
@@ -73,7 +73,7 @@ func (c *configs) awaitUp() {
 	case stageRunning:
 		delay = limits.UpAfterReady
 	case stageStarting:
-		// A start with progress may outlast its role's limit, but a rollout goes back for a report that does.
+		// A start that makes progress may exceed its role's limit. The report must not, or the rollout is reverted.
 		var limit time.Duration
 		c.k.store.Read(func(state *lastgood.State) { limit = cmp.Or(clock.Millis(state.Policy.StartMs), limits.Start) })
 		delay = time.Duration(float64(limit)*limits.ReportWithinStart) - time.Since(r.since)

@@ -40,8 +40,9 @@ type configs struct {
 	withheld   []*refusedSet
 	readiness  readiness
 	joined     time.Time
-	// openPushes has the revisions of the pushes that get their outcome later. The keeper would take the outcome of any other
-	// push of such a revision for that one, so these acks say RECEIVED, and must list all their configs.
+	// openPushes has the revisions of the pushes whose outcome is acked later. The keeper would mistake the outcome of
+	// another push of such a revision for that outcome. So the acks of those other pushes say RECEIVED, and must list all
+	// their configs.
 	openPushes      map[uint64]bool
 	lastSubscribeID uint64
 	helloNames      []string // the subscriptions of the newest hello

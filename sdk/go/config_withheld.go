@@ -17,7 +17,7 @@ type refusedSet struct {
 	timer                *time.Timer // of the next offer
 }
 
-// retryDelay returns the pause before the program gets another attempt, after so many earlier pauses.
+// retryDelay returns the pause before the program's next attempt, given the number of earlier pauses.
 func retryDelay(pauses int) time.Duration {
 	return work.Doubled(limits.RestartFirst, pauses, limits.RestartMax)
 }
@@ -100,8 +100,8 @@ func (c *configs) dropWithheld(e *entry) {
 	})
 }
 
-// awaitedBy returns the config for which an earlier run has refused some of these changes, while this start may still
-// watch it. Otherwise it returns "".
+// awaitedBy returns the config that caused an earlier run to refuse some of these changes, as long as this start may
+// still watch that config. Otherwise it returns "".
 func (c *configs) awaitedBy(changes []*change) string {
 	for _, one := range changes {
 		name := one.culprit()
@@ -115,7 +115,7 @@ func (c *configs) awaitedBy(changes []*change) string {
 	return ""
 }
 
-// culprit returns the other config for whose sake the program has refused this change, or "".
+// culprit returns the other config that caused the program to refuse this change, or "".
 func (one *change) culprit() string {
 	if refused := one.entry.refusedWith; refused != nil && refused.Revision == one.value.Revision {
 		return refused.Culprit

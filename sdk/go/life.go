@@ -115,7 +115,8 @@ func (l *life) report() {
 	}
 	report.Probes, report.ProbeFault = l.health.results()
 	if s, ok := l.state.(standby); ok {
-		// Keepers give a slot last to a standby with a reason, and take none from an unhealthy holder for it.
+		// Keepers prefer standbys that report no reason, and never move a slot from an unhealthy holder to a standby that
+		// reports one.
 		report.Reason = cmp.Or(s.reason, l.hang())
 		// In a role with slots a reason stops counting after a time, and a probe fault does not.
 		if l.takesSlots() {

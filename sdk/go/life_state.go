@@ -70,8 +70,8 @@ type caller struct {
 	firstAt   time.Time
 }
 
-// failed counts a failed run, and returns the reason to report. That names the first failure too, because a later one may
-// only follow from it, as when a lock was left behind.
+// failed counts a failed run, and returns the reason to report. The reason also names the first failure, which may have
+// caused the later ones, for example by leaving a lock behind.
 func (c *caller) failed(err error) string {
 	reason := fault.ReasonOf(err)
 	if c.failures++; c.failures == 1 {
@@ -83,7 +83,8 @@ func (c *caller) failed(err error) string {
 	return fault.Reason(fmt.Sprintf("%s (the first try: %s)", reason, c.first))
 }
 
-// pause returns the time from the last failure to the next run. A rollout goes back at limit, so one run comes shortly before it.
+// pause returns the time from the last failure to the next run. A rollout is reverted at limit, so one run is scheduled
+// shortly before limit.
 func (c *caller) pause(limit time.Duration) time.Duration {
 	doubled := work.Doubled(limits.RestartFirst, c.failures-1, limits.RestartMax)
 	if untilLast := time.Duration(float64(limit)*limits.LastRestartShare) - time.Since(c.firstAt); untilLast >= limits.RestartFirst {

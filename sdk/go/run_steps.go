@@ -172,7 +172,7 @@ func (l *life) stop(r *Run) error {
 		late = noProgress(limit)
 		r.cancelStop(late)
 	}
-	// The function may still work, so the slot goes to nobody else for one more TTL.
+	// The function may still be running, so no other process gets the slot for one more TTL.
 	if r.slot.hold != nil {
 		grace, cancel := context.WithTimeout(context.Background(), l.k.session.Lease().TTL)
 		defer cancel()

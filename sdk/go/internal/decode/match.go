@@ -17,7 +17,8 @@ func (m match) names(f *field) bool {
 
 // resolve chooses among claims that differ at most in letter case. key is "" for a spelling that none of them has.
 //
-// A field that encoding/json would fill keeps the key, unless a tag gives the key to a field that has no other way to a value.
+// A field that encoding/json would fill keeps the key, unless a tag gives the key to a field that no other key can
+// fill.
 func resolve(claims []*claim, key string) match {
 	standard := standardMatch(ranked(claims, byJSON, byGoName), key)
 	tagged := shallowest(preferring(ranked(claims, byTag), func(one *claim) bool { return one.key == key }))

@@ -40,7 +40,7 @@ func (d *decoder) object(data raw, v reflect.Value, at place, units map[string]t
 		}
 	}
 	for _, f := range t.readers {
-		// A method that sets its defaults would undo what the struct got under its own name.
+		// A method that sets defaults would overwrite the values that were decoded under the struct's own name.
 		if slices.ContainsFunc(members, f.isGivenBy) {
 			continue
 		}

@@ -86,7 +86,7 @@ type Value struct {
 	RefusedWith *RefusedWith `json:"refusedWith,omitempty"`
 }
 
-// RefusedWith says that the program has refused the change of this revision, only for the sake of another config of its set.
+// RefusedWith records that the program refused the change of this revision only because of another config in its set.
 type RefusedWith struct {
 	Revision uint64 `json:"revision"`
 	Culprit  string `json:"culprit"`

@@ -30,7 +30,8 @@ func takeCPU(ctx context.Context, length time.Duration, out *bytes.Buffer) error
 	return err
 }
 
-// cpuProfile receives a CPU profile. The runtime writes only once the profiler is stopped, so the first write tells that.
+// cpuProfile receives a CPU profile. The runtime writes only after the profiler has stopped, so the first write signals
+// the stop.
 type cpuProfile struct {
 	data    bytes.Buffer
 	stopped chan struct{}

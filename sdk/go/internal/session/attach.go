@@ -61,8 +61,9 @@ func (s *Session) handshake(st *Stream, limit time.Duration) error {
 	return nil
 }
 
-// refuseOld takes only the endpoints from a keeper that is too old. The process leaves once its lease has run out: before
-// that, a leave would free a slot or lock whose work goes on. After that, each hello would keep it from a successor.
+// refuseOld uses only the endpoints from a keeper that is too old. The process sends its leave after its lease has run
+// out. An earlier leave would free a slot or lock that is still in use. Without a leave, each hello would keep a
+// successor from getting the slot or lock.
 func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 	s.mu.Lock()
 	s.learn(welcome.Endpoints)

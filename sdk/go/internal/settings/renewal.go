@@ -25,8 +25,8 @@ type renewal struct {
 	hasAccepted, wasNewestDialled bool
 }
 
-// Next returns the credential for a new connection. A wrong new one must not cost the session, so while the files
-// differ from the accepted one, both get their turn.
+// Next returns the credential for a new connection. A wrong new credential must not end the session. So while the files
+// differ from the accepted credential, Next alternates between the two.
 func (c *Credentials) Next() Credential {
 	c.mu.Lock()
 	defer c.mu.Unlock()
