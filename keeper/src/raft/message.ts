@@ -70,5 +70,5 @@ const typesAheadOfDisk: ReadonlySet<MessageType> = new Set([
   'MsgTimeoutNow',
 ])
 
-/** True if the message promises nothing about the sender's disk, but for its term. */
+/** True if the message depends on nothing on the sender's disk except its term. */
 export const needsNoDisk = ({ type }: Message): boolean => typesAheadOfDisk.has(type)

@@ -10,7 +10,7 @@ export function majorityCommitted(voters: readonly MemberId[], acknowledged: (id
   if (voters.length === 0) return Number.POSITIVE_INFINITY
   const quorum = Math.floor(voters.length / 2) + 1
   let committed = 0
-  // Avoid sorting, because this runs forevery acknowledgement and there are few voters.
+  // Avoid sorting, because this runs for every acknowledgement and there are few voters.
   for (const id of voters) {
     const index = acknowledged(id)
     if (index > committed && countFrom(voters, acknowledged, index) >= quorum) committed = index

@@ -59,7 +59,7 @@ export class Raft {
   heartbeatElapsed = 0
   /** In [electionTimeoutTicks, 2 × electionTimeoutTicks): drawn anew at each change of role or term. */
   electionTimeoutTicks = 0
-  /** True if the connection to the leader broke and no message has come since. Its lease is then void here. */
+  /** True if the connection to the leader broke and no message has come since. This member then ignores the leader's lease. */
   leaseLost = false
 
   constructor(config: RaftConfig) {

@@ -59,7 +59,7 @@ export function collectReady(raft: Raft, accepted: Accepted): Ready {
     messages: raft.messages,
     mustSync: false,
   }
-  // A change of the commit index alone needs no fsync, because the leader tells it again after a crash.
+  // A change of the commit index alone needs no fsync, because the leader sends it again after a crash.
   ready.mustSync = ready.entries.length > 0 || termOrVoteChanged(raft, accepted.hardState)
   if (!sameSoftState(raft, accepted.softState)) ready.softState = softStateOf(raft)
   if (!sameHardState(raft, accepted.hardState)) ready.hardState = hardStateOf(raft)

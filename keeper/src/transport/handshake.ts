@@ -33,7 +33,7 @@ export interface Hello {
   readonly address: string
   /** Bit flags for optional features that the dialler supports. */
   readonly features: number
-  /** The number of the dialler's release. Keepers before 0.15.0 name none. */
+  /** The dialler's release. Keepers before 0.15.0 omit it. */
   readonly release?: string
   /** One stream carries the member's messages. Each snapshot gets its own. */
   readonly purpose: 'messages' | 'snapshot'

@@ -55,7 +55,7 @@ export class TcpTransport implements Transport {
   /** Each sender's last superseded snapshot transfer. That transfer must not resume and displace the newer one. */
   readonly #superseded = new Map<MemberId, string>()
   readonly #announcedAddresses = new Map<MemberId, string>()
-  /** The members whose newest greeting named no release. */
+  /** The members whose latest hello or welcome had no release. */
   readonly #unnamed = new Set<MemberId>()
   readonly #incarnations = new Incarnations()
   readonly #displacement: Displacement
@@ -122,7 +122,7 @@ export class TcpTransport implements Transport {
     for (const snapshot of [...this.#snapshots.values()]) snapshot.abort(reason)
   }
 
-  /** Notes what a peer's hello or welcome says of its release. Returns the error if the peer is too old. */
+  /** Records whether a peer's hello or welcome has a release. Returns the error if the peer is too old. */
   #refusalOf(id: MemberId, greeting: Pick<Hello, 'release'>): KeeperError | undefined {
     if (greeting.release !== undefined) return void this.#unnamed.delete(id)
     this.#unnamed.add(id)

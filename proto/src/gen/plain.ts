@@ -684,7 +684,7 @@ export interface LockRelease {
   readonly epoch: number
 }
 
-/** Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people. */
+/** Why a process ended, stops or does not start. Programs use the cause, and people read the text that comes with it. */
 export interface ProcessCause {
   readonly kind: ProcessCauseKind
   readonly exitCode?: number | undefined
@@ -700,7 +700,7 @@ export interface ProcessCause {
   readonly pid?: number | undefined
 }
 
-/** A reader takes a kind that it does not know for OTHER. */
+/** Treat an unknown kind as OTHER. */
 export type ProcessCauseKind = 'other' | 'exited' | 'signalled' | 'exit-lost' | 'memory-limit' | 'stop-timeout' | 'slot-lost' | 'late' | 'job-timeout' | 'port-taken' | 'name-taken' | 'stopped-on-host' | 'stopped-by-operator' | 'host-shutdown' | 'unhealthy' | 'not-admitted' | 'background'
 
 /** A stack trace of a process. It contains no values of variables. */

@@ -125,7 +125,7 @@ func (AgentOrder_Pin) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{3, 1}
 }
 
-// A reader takes a kind that it does not know for OTHER.
+// Treat an unknown kind as OTHER.
 type ProcessCause_Kind int32
 
 const (
@@ -1050,7 +1050,7 @@ func (x *AgentEnvSecrets) GetError() string {
 	return ""
 }
 
-// Why a process ended, stops or does not start. Programs decide by the cause; the sentence beside it is for people.
+// Why a process ended, stops or does not start. Programs use the cause, and people read the text that comes with it.
 type ProcessCause struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          ProcessCause_Kind      `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.ProcessCause_Kind" json:"kind,omitempty"`

@@ -96,7 +96,8 @@ type Life struct {
 	// times in a row, or it stands by while a callback hangs.
 	ProbeFault string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"`
 	Probes     uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // grows with each health check that passes; 0: the process is not checked
-	// What the process tells its callers. Both may change while it runs. They need bit 16 of `Welcome.serves`.
+	// What the process publishes to its callers. Both fields may change while it runs. They need bit 16 of
+	// `Welcome.serves`.
 	Metadata      map[string]string `protobuf:"bytes,33,rep,name=metadata,proto3" json:"metadata,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	Weight        *uint32           `protobuf:"varint,34,opt,name=weight,proto3,oneof" json:"weight,omitempty"` // its share of the picks, from 0 to 10,000; if absent, 100
 	unknownFields protoimpl.UnknownFields
@@ -724,7 +725,8 @@ type Presence struct {
 	Peers []*Peer                `protobuf:"bytes,4,rep,name=peers,proto3" json:"peers,omitempty"`  // new, changed or gone
 	More  bool                   `protobuf:"varint,7,opt,name=more,proto3" json:"more,omitempty"`   // the complete list continues in the next message
 	Slots uint32                 `protobuf:"varint,6,opt,name=slots,proto3" json:"slots,omitempty"` // 1 + the number of the role's slots; 0: unchanged
-	// The keepers were restored a moment ago, and a process that serves may not be back yet. Every message has this.
+	// The keepers were just restored, so the list may lack a serving process that has not reconnected yet. Every message
+	// sets this field.
 	Incomplete    bool `protobuf:"varint,8,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -626,12 +626,15 @@ type Hello struct {
 	// not replace that process.
 	HadSession bool           `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
 	Types      []*ConfigTypes `protobuf:"bytes,14,rep,name=types,proto3" json:"types,omitempty"`
-	// The greatest revision of the last welcome and of the pushes since. Keepers that lack it have lost changes.
+	// The greatest revision of the last welcome and of the pushes since. If the keepers lack this revision, they have
+	// lost changes.
 	SeenRevision uint64 `protobuf:"varint,15,opt,name=seen_revision,json=seenRevision,proto3" json:"seen_revision,omitempty"`
-	// An agent gets the configs and lists for the rendered files of a program that has joined by itself. This session
-	// leaves the instance name to that program. An older keeper would not, so see `AgentOrder.takes_companion`.
+	// Set when an agent joins to get the configs and lists for the rendered files of a program that has its own session.
+	// The companion session does not take the instance name from that program. An older keeper would take it, so check
+	// `AgentOrder.takes_companion`.
 	IsCompanion bool `protobuf:"varint,16,opt,name=is_companion,json=isCompanion,proto3" json:"is_companion,omitempty"`
-	// An agent joins for a program that runs already. If that program has joined by itself, the hello gets E_FENCED.
+	// Set when an agent joins for a program that is already running. If that program has its own session, the hello gets
+	// E_FENCED.
 	Yields        bool `protobuf:"varint,17,opt,name=yields,proto3" json:"yields,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1520,7 +1523,8 @@ func (x *Welcome) GetSelectors() []*ConfigSelectors {
 	return nil
 }
 
-// The labels on which the value of one config depends. A last good value fits other labels unless they differ in these.
+// The labels on which the value of one config depends. A last good value stays valid for another set of labels if the
+// two sets agree in these labels.
 type ConfigSelectors struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -1857,7 +1861,7 @@ type ConfigChange struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// The revision at which the value last changed for this process. It is above the one that the process holds, even if
-	// the keepers' history went back.
+	// the store was rolled back.
 	Revision        uint64 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`
 	Hash            string `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                                 // SHA-256 of the canonical JSON, hex
 	Value           []byte `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                                               // canonical JSON
@@ -2282,7 +2286,8 @@ type HeartbeatReply struct {
 	LeaderlessMs        uint32 `protobuf:"varint,5,opt,name=leaderless_ms,json=leaderlessMs,proto3" json:"leaderless_ms,omitempty"` // how long this member has had no leader, doubled if it is cut off; 0: it has one
 	// The newest heartbeat of this stream whose renewal of the session's lease a quorum confirmed. 0: none yet.
 	Confirmed uint64 `protobuf:"varint,7,opt,name=confirmed,proto3" json:"confirmed,omitempty"`
-	// Why this member should be left, such as a hung disk; empty: it works. It is for logs: `leaderless_ms` is set too.
+	// Why the process should leave this member, such as a hung disk; empty: the member works. It is only for logs,
+	// because `leaderless_ms` is set too.
 	Trouble       string `protobuf:"bytes,8,opt,name=trouble,proto3" json:"trouble,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
