@@ -22,8 +22,8 @@ export interface RenderTarget {
 }
 
 /**
- * A fault that leaves the file a value, and that an earlier release may have stored. With a `reading`, usual readers of
- * the format differ about the value. A `slip` is any other.
+ * A fault in a file that still parses, and that an earlier release may therefore have stored. `reading` means that common parsers of
+ * the format disagree on the value. `slip` is any other such fault.
  */
 export type Doubt = 'slip' | 'reading'
 
@@ -71,7 +71,7 @@ export interface TreeCompiler {
   compile(tree: SourceTree, claim?: CompileClaim): Promise<CompileOutput>
 }
 
-/** Whom a compile is for. It decides when the compile runs, and never changes the result. */
+/** Who has asked for a compile. It decides when the compile runs, and never changes the result. */
 export interface CompileClaim {
   readonly source?: string | undefined
   /** For an edit or a rollback, which must not wait for any directory. */

@@ -1,3 +1,5 @@
+import { attempt } from '../../base/attempt.js'
+import type { Labels } from '../../model/audience.js'
 import { touches } from '../overlays/overlays.js'
 import { type ExplainSource, type Explanation, explainValue } from '../refs/explain.js'
 import { placeholdersIn } from '../refs/placeholders.js'
@@ -69,11 +71,7 @@ function defaultPointer(schema: Json, schemaPointer: string): string {
  * `file:line:column` of the value that the reference in `text` leads to, at `pointer` below it, for a process with
  * these labels. Undefined when the text has several references, or when there is no such value.
  */
-export type ReferenceOrigin = (
-  text: string,
-  pointer: string,
-  labels: Readonly<Record<string, string>>,
-) => string | undefined
+export type ReferenceOrigin = (text: string, pointer: string, labels: Labels) => string | undefined
 
 /** The most look-ups for one config, because each look-up parses files again. */
 const lookUpsMax = 50
@@ -91,20 +89,11 @@ export function originsIn(results: ConfigResults): ReferenceOrigin {
   }
 }
 
-function originOf(
-  text: string,
-  pointer: string,
-  labels: Readonly<Record<string, string>>,
-  source: ExplainSource,
-): string | undefined {
+function originOf(text: string, pointer: string, labels: Labels, source: ExplainSource): string | undefined {
   const refs = placeholdersIn(text).flatMap((one) => (one.kind === 'ref' ? [one] : []))
   const [ref] = refs
   if (!ref || refs.length > 1) return undefined
-  try {
-    return placeOf(explainValue({ name: ref.name, pointer: ref.pointer + pointer, labels }, source))
-  } catch {
-    return undefined
-  }
+  return attempt(() => placeOf(explainValue({ name: ref.name, pointer: ref.pointer + pointer, labels }, source)))
 }
 
 /** Follows references to the file that has the value itself. */

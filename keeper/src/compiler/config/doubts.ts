@@ -1,4 +1,7 @@
-/** Decides which doubts stop a change. It needs the whole tree, because a role file may settle the doubts of a config. */
+/**
+ * Decides which warnings that are marked as a `Doubt` become errors. It needs the whole tree, because a role file can make such a
+ * warning irrelevant.
+ */
 
 import { extensionOf, isOwnFormat } from '../formats/syntax.js'
 import { renderTargetsOf } from '../render/targets.js'
@@ -6,8 +9,8 @@ import type { Diagnostic, SourceTree } from '../types.js'
 import type { ConfigUnit } from './unit.js'
 
 /**
- * Turns doubts into errors. Those in stored files stay warnings, so that an edit or a rollback works. A `reading` is
- * dropped where the program gets the file's own spelling, and no reference or other format takes the value.
+ * Turns doubts into errors, except in stored files, so that an edit or a rollback still works. It drops a `reading` if the program
+ * gets the file as written, and Keeper uses the value neither for a reference nor for another format.
  */
 export function withDoubtsSettled(
   diagnostics: readonly Diagnostic[],

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/maps.js'
 import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { LocatableText } from '../formats/locate.js'
@@ -19,7 +20,7 @@ import { type Anchored, refusalIn } from '../spring/documents.js'
 import { type SpringFacts, springFindings, type WrittenFile } from '../spring/unread.js'
 import { anchorIn } from '../spring/value-tree.js'
 import { type Finding, type Issue, inFile } from '../text/finding.js'
-import { isArray, isObject, type Json } from '../text/json.js'
+import { child, isArray, isObject, type Json } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { TreeContext } from './context.js'
 import { type FileKind, type ParsedFile, readFile } from './read-file.js'
@@ -138,7 +139,7 @@ export class ConfigReader {
     return !Object.hasOwn(when, 'env') || environments.length === 0 || environments.includes(when.env ?? '')
   }
 
-  /** Records what Spring would read otherwise. */
+  /** Reports the places that Spring would read differently from Keeper. */
   #checkSpring(): SpringFacts | undefined {
     const [base, ...overlays] = this.#written
     if (!base || !this.base || this.group.name.startsWith(keeperFolder)) return undefined
@@ -278,18 +279,17 @@ const inDefaults = new WeakMap<ConfigSchema, readonly RefAt[]>()
 
 /** Returns the references in a schema's defaults. They are cached, because many configs may share the schema. */
 function refsOfDefaults(schema: ConfigSchema): readonly RefAt[] {
-  const known = inDefaults.get(schema)
-  if (known) return known
-  const refs: RefAt[] = []
-  eachDefault(schema.source, '', (value, at) => refsIn(value, at, (one) => refs.push(one)))
-  inDefaults.set(schema, refs)
-  return refs
+  return getOrInsert(inDefaults, schema, () => {
+    const refs: RefAt[] = []
+    eachDefault(schema.source, '', (value, at) => refsIn(value, at, (one) => refs.push(one)))
+    return refs
+  })
 }
 
 function eachDefault(schema: Json, pointer: string, visit: (value: Json, pointer: string) => void): void {
   if (typeof schema !== 'object' || schema === null) return
   for (const [key, part] of Object.entries(schema)) {
-    const here = `${pointer}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`
+    const here = child(pointer, key)
     if (key === 'default' && isObject(schema)) visit(part, here)
     else eachDefault(part, here, visit)
   }

@@ -1,5 +1,6 @@
 /** Finds the lines or items that two sequences have in common, with a bound on the work. */
 
+import type { ChangeObject } from 'diff'
 import { diffArrays } from 'diff'
 import { limits } from '../../base/limits.js'
 
@@ -122,11 +123,7 @@ function match(old: number[], fresh: number[], idCount: number, effort: Effort, 
   matchInWindows(old, fresh, { ...all, before, after }, effort, onMatch)
 }
 
-interface Change {
-  readonly added: boolean
-  readonly removed: boolean
-  readonly count: number
-}
+type Change = Pick<ChangeObject<unknown>, 'added' | 'removed' | 'count'>
 
 /** A shortest diff; undefined if it needs more than `editsMax` edits, or more steps than are left. */
 function shortest<Line>(old: Line[], fresh: Line[], editsMax: number, effort: Effort): Change[] | undefined {

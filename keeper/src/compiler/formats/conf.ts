@@ -38,6 +38,8 @@ function settingsOf(text: string, tree: TextTree): Setting[] {
   const settings: Setting[] = []
   const hasHostBlocks = lines.some((line, index) => isHost(line) && isAboveIndented(line, lines[index + 1]))
   const lastHost = lines.findLastIndex(isHost)
+  const badIndent = (offset: number, message: string): void =>
+    tree.doubt('reading', 'conf/indent', offset, `${message}, or ${asText}`)
   let section: readonly string[] = []
   for (const [index, line] of lines.entries()) {
     const { content, offset } = line
@@ -56,20 +58,9 @@ function settingsOf(text: string, tree: TextTree): Setting[] {
     }
     settings.push(setting)
     if (!next) continue
-    if (isAboveIndented(line, next))
-      tree.doubt(
-        'reading',
-        'conf/indent',
-        next.offset,
-        `indentation makes no block here: indent all keys alike, or ${asText}`,
-      )
+    if (isAboveIndented(line, next)) badIndent(next.offset, 'indentation makes no block here: indent all keys alike')
     else if (section.length === 0 && isHost(line) && !isHost(next) && index < lastHost)
-      tree.doubt(
-        'reading',
-        'conf/indent',
-        offset,
-        `Host begins a block only if keys are indented: indent them, or ${asText}`,
-      )
+      badIndent(offset, 'Host begins a block only if keys are indented: indent them')
   }
   return settings
 }
@@ -106,7 +97,7 @@ function uncommented(value: string): string {
   return start < 0 ? value : value.slice(0, start).trimEnd()
 }
 
-/** Says what some programs read otherwise. */
+/** Returns a warning if some programs would parse the line differently. */
 function doubtOf(key: string, value: string): string | undefined {
   const [, mark] = /\s([#;])/.exec(masked(value)) ?? []
   if (mark)

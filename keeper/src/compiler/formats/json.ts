@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { JSONVisitor } from 'jsonc-parser'
 import { limits } from '../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
+import { tooDeep } from '../text/finding.js'
 import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { jsonc } from '../text/libraries.js'
 import type { Literal } from './yaml-ambiguities.js'
@@ -136,8 +137,7 @@ class JsonBuilder {
   #begin(value: Container['value'], offset: number): void {
     const pointer = this.#pointer()
     this.#add(value, offset)
-    if (this.#open.length >= limits.nestingDepthMax)
-      throw new Stop({ rule: 'limit/nesting', offset, message: `nested deeper than ${limits.nestingDepthMax} levels` })
+    if (this.#open.length >= limits.nestingDepthMax) throw new Stop({ ...tooDeep, offset })
     this.#open.push({ value, pointer })
     this.#next = Array.isArray(value) ? 'value' : 'key'
   }

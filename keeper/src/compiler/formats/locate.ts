@@ -1,5 +1,5 @@
 import type { Finding } from '../text/finding.js'
-import { parent } from '../text/json.js'
+import { upwards } from '../text/json.js'
 import { LineIndex } from '../text/text.js'
 import type { Diagnostic } from '../types.js'
 import { type Format, placesOf } from './parse.js'
@@ -46,13 +46,6 @@ const isUnplaced = ({ line, offset, pointer, anchor }: Finding): boolean =>
   line === undefined && offset === undefined && (pointer ?? anchor) !== undefined
 
 const shownPointerOf = ({ anchor, pointer }: Finding): string => anchor ?? pointer ?? ''
-
-/** The pointer, its container, and so on up to the root. */
-function upwards(pointer: string): string[] {
-  const all = [pointer]
-  for (let up = pointer; up !== ''; all.push(up)) up = parent(up)
-  return all
-}
 
 function diagnostic(finding: Finding, position?: { line: number; column: number }): Diagnostic {
   const { severity, rule, file, message, pointer, missingRef, doubt } = finding

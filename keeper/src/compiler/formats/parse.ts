@@ -8,7 +8,7 @@ import type { ConfigFile } from '../../model/records/config.js'
 import { type Issue, isError, type OnPlace, type Place, type Places } from '../text/finding.js'
 import { child, hasBigInt, isArray, isObject, type Json, numberProblem } from '../text/json.js'
 import { type Decoded, decodeSource, decodeVerbatim } from '../text/text.js'
-import { withCauses } from './causes.js'
+import { conflictAt, withCauses } from './causes.js'
 import { parseConf } from './conf.js'
 import { parseCsv } from './csv.js'
 import { parseEnv } from './env.js'
@@ -17,7 +17,6 @@ import { parseIni } from './ini.js'
 import { type OnLiteral, type Parsed, parseJson, parseJsonc } from './json.js'
 import { parseFlatProperties, parseProperties } from './properties.js'
 import { parseToml } from './toml.js'
-import { parseWholeText } from './whole-text.js'
 import { documentPointer, parseYaml } from './yaml.js'
 
 /** The formats that the settings can name for a file. */
@@ -144,4 +143,12 @@ export function placesOf(format: Format, text: string, pointers: ReadonlySet<str
       if (pointers.has(one) && !places.has(one)) places.set(one, { key, value })
   })
   return places
+}
+
+/** The format `text`: the whole file is one string. Only a whole merge conflict is an error, not a line of `=`. */
+function parseWholeText(text: string, onPlace?: OnPlace): Parsed {
+  onPlace?.('', 0, 0)
+  const start = text.search(/^<{7} /m)
+  const conflict = start >= 0 && /^>{7} /m.test(text.slice(start)) ? conflictAt(text, start) : undefined
+  return conflict ? { issues: [conflict] } : { value: text, issues: [] }
 }

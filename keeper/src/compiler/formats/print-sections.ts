@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { OnPlace } from '../text/finding.js'
-import { child, isArray, isObject, type Json, type JsonObject } from '../text/json.js'
+import { child, isArray, isObject, type Json, type JsonObject, pointerOf } from '../text/json.js'
 import { parseConf } from './conf.js'
 import { parseIni } from './ini.js'
 import type { Parsed } from './json.js'
@@ -99,7 +99,7 @@ function* sectionsOf(object: JsonObject, path: readonly string[]): Generator<Sec
 }
 
 function printSection(dialect: SectionDialect, { path, members }: Section): string {
-  const pointer = path.reduce<string>(child, '')
+  const pointer = pointerOf(path)
   const lines = members.flatMap(([key, value]) => linesOf(dialect, key, value, child(pointer, key)))
   if (path.length === 0) return lines.join('')
   // A block without lines would be read as a key.
@@ -113,7 +113,7 @@ export function headerOf(dialect: SectionDialect, path: readonly string[], mayBe
   const header = (mayBeBlock ? dialect.blockOf(path) : undefined) ?? `[${path.join('.')}]`
   const sample = path.reduceRight<Json>((inner, name) => ({ [name]: inner }), { key: 'value' })
   if (isReadAs(dialect, `${header}\n${INDENT}key = value`, sample)) return header
-  throw cannotHold(dialect.name, `the section ${path.reduce<string>(child, '')}`)
+  throw cannotHold(dialect.name, `the section ${pointerOf(path)}`)
 }
 
 /** The lines of a key: one for a text, and one for each item of a list. */

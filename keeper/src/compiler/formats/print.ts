@@ -4,7 +4,7 @@ import { decodeText } from '../../base/codec.js'
 import { invalidArgument, type KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { PrintPart } from '../../model/bridge.js'
-import { child, isArray, isObject, type Json, at as valueAt } from '../text/json.js'
+import { isArray, isObject, type Json, pointerOf, at as valueAt } from '../text/json.js'
 import { toml, yaml } from '../text/libraries.js'
 import type { PrintFormat } from './syntax.js'
 
@@ -101,8 +101,6 @@ function objectFor(format: string, value: Json): Record<string, Json> {
 }
 
 type Path = readonly (string | number)[]
-
-const pointerOf = (path: Path): string => path.reduce<string>(child, '')
 
 /** The quoted text of each flat name, and the path that it comes from. */
 type Named = Map<string, { readonly path: Path; readonly text: string }>

@@ -1,4 +1,4 @@
-/** The *syntax* of a config tells a host how to write its file. `ConfigChange.syntax` has it as a text. */
+/** The *syntax* of a config tells a host how to write the config's file. `ConfigChange.syntax` carries it as text. */
 
 import type { ConfigFile } from '../../model/records/config.js'
 import { type Format, isTextFormat, storedFormatOf } from './parse.js'
@@ -26,7 +26,7 @@ export function syntaxOf(base: ConfigFile | undefined): Syntax | undefined {
   return base && format && format !== 'text' ? { format, extension: extensionOf(base.path) } : undefined
 }
 
-/** The text of a syntax without a spelling. Undefined where the extension of a rendered file says all. */
+/** The text of a syntax without a spelling. Undefined if the extension of a rendered file is enough to choose its format. */
 export function bareSyntaxOf(base: ConfigFile | undefined): string | undefined {
   const syntax = syntaxOf(base)
   return syntax && (isTextFormat(syntax.format) || base?.format) ? syntaxText(syntax) : undefined

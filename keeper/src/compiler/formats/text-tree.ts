@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js'
-import { doubt, type Issue, isError, type OnPlace, type Place, tooManyValues } from '../text/finding.js'
+import { doubt, type Issue, isError, type OnPlace, type Place, tooDeep, tooManyValues } from '../text/finding.js'
 import { child, type Json, keyProblem } from '../text/json.js'
 import type { Doubt } from '../types.js'
 import type { Parsed } from './json.js'
@@ -58,7 +58,7 @@ export class TextTree {
     this.issues.push({ rule, offset, message, ...(pointer !== undefined && { pointer }) })
   }
 
-  /** Sets `text` at `path`. `misread` says why usual readers disagree on the value. */
+  /** Sets `text` at `path`. `misread` says why common parsers disagree on the value. */
   put(path: readonly string[], text: string, { key, value, end }: StatementSpan, misread = curlyQuotes(text)): void {
     const { object, name, pointer } = this.#parentOf(path, key)
     if (!object) return
@@ -120,7 +120,7 @@ export class TextTree {
     let object = this.#root
     let pointer = this.#at
     if (path.length > limits.nestingDepthMax) {
-      this.error('limit/nesting', offset, `nested deeper than ${limits.nestingDepthMax} levels`)
+      this.issues.push({ ...tooDeep, offset })
       return { name: '', pointer }
     }
     for (const [depth, name] of path.entries()) {

@@ -1,3 +1,4 @@
+import { attempt } from '../../base/attempt.js'
 import type { OnPlace } from '../text/finding.js'
 import { child } from '../text/json.js'
 
@@ -190,9 +191,6 @@ class TomlScanner {
 
 function unquoted(quoted: string): string {
   if (quoted.startsWith("'")) return quoted.slice(1, -1)
-  try {
-    return JSON.parse(quoted.replace(/\\U([\da-fA-F]{8})/g, (_, hex) => String.fromCodePoint(Number.parseInt(hex, 16))))
-  } catch {
-    return quoted.slice(1, -1)
-  }
+  const decode = (_: string, hex: string): string => String.fromCodePoint(Number.parseInt(hex, 16))
+  return attempt(() => JSON.parse(quoted.replace(/\\U([\da-fA-F]{8})/g, decode))) ?? quoted.slice(1, -1)
 }

@@ -1,6 +1,7 @@
 import type { TomlError } from 'smol-toml'
 import { limits } from '../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
+import { tooDeep } from '../text/finding.js'
 import { child, int64Of, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { toml } from '../text/libraries.js'
 import type { OnLiteral, Parsed } from './json.js'
@@ -78,7 +79,7 @@ function jsonOf(value: unknown, pointer: string, depth: number, conversion: Conv
     return scalarOf(value, pointer, conversion)
   if (typeof value !== 'object' || value === null) return value as Json
   if (depth >= limits.nestingDepthMax) {
-    conversion.issues.push({ rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` })
+    conversion.issues.push({ ...tooDeep })
     return null
   }
   return Array.isArray(value)

@@ -123,18 +123,10 @@ export class YamlBuilder {
       )
     this.#aliased.values += built.size
     this.#aliased.chars += built.chars
-    if (this.#aliased.values > limits.valuesPerFileMax)
-      return this.#stop(
-        node,
-        'limit/yaml-aliases',
-        `the aliases stand for more than ${limits.valuesPerFileMax} values: ${splitHint}`,
-      )
-    if (this.#aliased.chars > limits.yamlAliasedBytesMax)
-      return this.#stop(
-        node,
-        'limit/yaml-aliases',
-        `the aliases stand for more than ${limits.yamlAliasedBytesMax} bytes: ${splitHint}`,
-      )
+    const stopAt = (limit: string): Built =>
+      this.#stop(node, 'limit/yaml-aliases', `the aliases stand for more than ${limit}: ${splitHint}`)
+    if (this.#aliased.values > limits.valuesPerFileMax) return stopAt(`${limits.valuesPerFileMax} values`)
+    if (this.#aliased.chars > limits.yamlAliasedBytesMax) return stopAt(`${limits.yamlAliasedBytesMax} bytes`)
     return built
   }
 

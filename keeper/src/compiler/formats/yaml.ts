@@ -1,6 +1,7 @@
 import type { CST, Document, Node, YAMLError } from 'yaml'
 import { limits } from '../../base/limits.js'
 import type { Issue, OnPlace } from '../text/finding.js'
+import { tooDeep } from '../text/finding.js'
 import { yaml } from '../text/libraries.js'
 import { withLineFeeds } from '../text/text.js'
 import type { OnLiteral, Parsed } from './json.js'
@@ -73,14 +74,7 @@ function compose(text: string): { documents: Documents } | { issue: Issue } {
   const tokens: CST.Token[] = []
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) tokens.push(token)
-    if (parser.stack.length > limits.nestingDepthMax + 2)
-      return {
-        issue: {
-          rule: 'limit/nesting',
-          offset: parser.offset,
-          message: `nested deeper than ${limits.nestingDepthMax} levels`,
-        },
-      }
+    if (parser.stack.length > limits.nestingDepthMax + 2) return { issue: { ...tooDeep, offset: parser.offset } }
   }
   for (const token of parser.end()) tokens.push(token)
   const composer = new Composer({ stringKeys: true, uniqueKeys: false, resolveKnownTags: false, prettyErrors: false })

@@ -14,13 +14,13 @@ export type ListedInstance = Pick<Instance, 'name' | 'addresses' | 'labels' | 'm
 
 export interface ListSource {
   instancesOf(role: string): readonly ListedInstance[]
-  /** Gets what each list leaves out, also if that is nothing or everything. */
+  /** Called for every list with the instances that it leaves out, even if there are none. */
   leftOut(list: FilledList): void
 }
 
 const DEFAULT_WEIGHT = 100
 
-/** A process chooses its own values, so one must not end a word, a quote, a statement or a line in the file. */
+/** Processes choose these values, so a value must not be able to end a word, a quote, a statement or a line in the file. */
 const safeValue = /^[\p{L}\p{N}_.:@%+=,/[\]-]*$/u
 /** An address without a host, or with the port 0, would make the program refuse the whole file. */
 const undialable = /^$|^:\d|:0$/

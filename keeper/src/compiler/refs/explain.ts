@@ -2,6 +2,7 @@ import { parseExact } from '@keeper/proto/wire'
 import { decodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { groupBy } from '../../base/lists.js'
+import type { Labels } from '../../model/audience.js'
 import { matches } from '../../model/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../model/records/config.js'
 import { isOwnFile, qualifiedName } from '../../model/sources.js'
@@ -14,7 +15,7 @@ import { builtInSchema } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
 import { type Anchored, mergeDocuments, type ProfileOverlay } from '../spring/documents.js'
 import { anchorIn } from '../spring/value-tree.js'
-import { at, below, child, type Json, steps } from '../text/json.js'
+import { at, below, child, isObject, type Json, steps, upwards } from '../text/json.js'
 import { LineIndex, sourceText } from '../text/text.js'
 import { placeholdersIn } from './placeholders.js'
 
@@ -46,7 +47,7 @@ export interface Layer {
   /** JSON pointer in that file. */
   readonly pointer: string
   /** Labels of an overlay. */
-  readonly when?: Readonly<Record<string, string>>
+  readonly when?: Labels
   /** `merged` means that the layer sets some members of an object, and weaker layers set the others. */
   readonly effect: 'set' | 'merged' | 'deleted'
   /** As written in the file, before references and units are resolved. Absent when it is deleted. */
@@ -71,7 +72,7 @@ export interface Explanation {
  * Throws E_NOT_FOUND when there is neither a value nor a layer, or when a file is gone.
  */
 export function explainValue(
-  { name, pointer, labels }: { name: string; pointer: string; labels?: Readonly<Record<string, string>> },
+  { name, pointer, labels }: { name: string; pointer: string; labels?: Labels },
   source: ExplainSource,
 ): Explanation {
   const explanation = explain(name, pointer, labels ?? {}, source)
@@ -82,22 +83,16 @@ export function explainValue(
 
 /** Pointers of all values below `value` that are no objects, in order; arrays count as one value. At most `max`. */
 export function leavesOf(value: Json, pointer = '', max = 1_000): string[] {
-  const isLeaf = typeof value !== 'object' || value === null || Array.isArray(value) || Object.keys(value).length === 0
-  if (isLeaf) return [pointer]
+  if (!isObject(value) || Object.keys(value).length === 0) return [pointer]
   const leaves: string[] = []
-  for (const [key, part] of Object.entries(value as Record<string, Json>)) {
+  for (const [key, part] of Object.entries(value)) {
     if (leaves.length >= max) break
     leaves.push(...leavesOf(part, child(pointer, key), max - leaves.length))
   }
   return leaves
 }
 
-function explain(
-  name: string,
-  pointer: string,
-  labels: Readonly<Record<string, string>>,
-  source: ExplainSource,
-): Explanation {
+function explain(name: string, pointer: string, labels: Labels, source: ExplainSource): Explanation {
   const config = source.config(name)
   if (!config) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   const matched = config.overlays.flatMap(({ when }, index) => (matches(when, labels) ? [index] : []))
@@ -142,7 +137,7 @@ function overlayLayer(
   return [{ layer: { ...layer, ...place(file, location) }, rest: pointer.slice(found.pointer.length) }]
 }
 
-/** The overlay of a profile. A keeper's own `env` is not in `when`, so the documents that take part tell the profile. */
+/** The overlay of a profile. `when` omits a keeper's own `env`, so the profile is then identified by its list of documents. */
 function profileOf(
   { overlays, files }: Explainable,
   { profiles = [] }: SourceText,
@@ -187,8 +182,7 @@ function reach(value: Json | undefined, pointer: string): { value: Json | undefi
 
 const effect = (touch: 'set' | 'deleted', value: Json | undefined): Pick<Layer, 'effect' | 'value'> => {
   if (touch === 'deleted' || value === undefined) return { effect: 'deleted' }
-  const isPatch = typeof value === 'object' && value !== null && !Array.isArray(value)
-  return { effect: isPatch ? 'merged' : 'set', value }
+  return { effect: isObject(value) ? 'merged' : 'set', value }
 }
 
 interface SourceText extends Anchored {
@@ -218,10 +212,9 @@ function readSource({ name, files, schemaHash }: Explainable, path: string, sour
 
 /** The line and column of the value, or of the nearest container that has a place. */
 function place({ text, format }: SourceText, pointer: string): { line: number; column: number } | undefined {
-  const path = steps(pointer)
-  const upwards = [pointer, ...path.map((_, index) => path.slice(0, path.length - 1 - index).reduce(child, ''))]
-  const places = placesOf(format, text, new Set(upwards))
-  const found = upwards.find((one) => places.has(one))
+  const pointers = upwards(pointer)
+  const places = placesOf(format, text, new Set(pointers))
+  const found = pointers.find((one) => places.has(one))
   const location = found === undefined ? undefined : places.get(found)
   return location && new LineIndex(text).position(location.value)
 }
@@ -244,7 +237,7 @@ function defaultLayers(config: Explainable, pointer: string, source: ExplainSour
 function refsOf(
   config: Explainable,
   strongest: FoundLayer | undefined,
-  labels: Readonly<Record<string, string>>,
+  labels: Labels,
   source: ExplainSource,
 ): Explanation['refs'] {
   const text = strongest?.layer.value

@@ -58,7 +58,7 @@ function without(document: Node, isGone: (property: Property, leaf: Node | undef
     .reduce((node, { property }) => withNode(copies, node, property.path, undefined) ?? node, document)
 }
 
-/** A document that Keeper has chosen must count whatever profile the program is started with. */
+/** Removes a document's condition, because Keeper has already chosen it, whatever profile the program starts with. */
 export const withoutCondition = (document: Node): Node => without(document, isCondition)
 
 export interface MergedDocuments {
@@ -95,7 +95,7 @@ export function mergeNodes(documents: readonly Node[], options: MergeOptions): M
     const staying = new Set(leaves.map(({ leaf }) => leaf))
     const fieldsOf = (some: Node): Set<string> => new Set(propertiesOf(plainOf(some), '').map(({ field }) => field))
     const gone = fieldsOf(node).difference(fieldsOf(wanted))
-    // A value that a later document replaces stays, unless it would come to light or has a placeholder.
+    // A value that a later document overrides stays, unless it has a placeholder or the edit removes the override.
     const isGone = ({ field, value }: Property, leaf: Node | undefined): boolean =>
       !staying.has(leaf) && (winners.has(leaf) || gone.has(field) || isTemplate(exactJson(value)))
     const result = edited.map((document) => without(document, isGone))

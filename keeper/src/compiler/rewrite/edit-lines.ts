@@ -1,7 +1,7 @@
 /** Edits a file of sections and statements. A `LineWriter` spells them for its format. */
 
 import { INDENT, isBlock } from '../formats/print-sections.js'
-import { child } from '../text/json.js'
+import { child, pointerOf } from '../text/json.js'
 import type { KeyPath } from './line-formats.js'
 import { containerNode, type Node, nodeAt } from './node.js'
 import type { Outline, OutlineSection, Statement } from './outline-lines.js'
@@ -27,8 +27,6 @@ interface Home {
   readonly indent: string
   write(lines: string): void
 }
-
-const pointerOf = (path: KeyPath): string => path.reduce<string>(child, '')
 
 const isSameParent = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((name, at) => at === a.length - 1 || name === b[at])

@@ -61,7 +61,7 @@ export class NestedEditor {
     this.#replace(old, wanted, isInline)
   }
 
-  /** Replaces the text of a scalar alone. False if its anchor or tag must go too. */
+  /** Replaces only the text of a scalar. Returns false if its anchor or tag must be removed too. */
   #scalar({ place: { start, end }, text = '' }: PlacedNode, wanted: Node, isInline: boolean): boolean {
     if (wanted.kind !== 'scalar' || start === end || text.length !== end - start) return false
     const indent = this.#notation === yaml ? /^[|>][+-]?(?:[ \t].*)?\r?\n(?:\r?\n)*( +)\S/.exec(text)?.[1] : undefined
@@ -90,7 +90,7 @@ export class NestedEditor {
       const { name, isMerge } = member.place
       const next = isMerge ? this.#merged(member) : wanted.members.get(name)
       const inherited = isMerge && next ? mergedBy(next) : []
-      // No key of the map can take away what a `<<` gives it.
+      // A key that a map inherits by `<<` cannot be removed by an edit.
       if (!next || inherited.some(([key]) => !wanted.members.has(key))) {
         gone.add(member)
         this.#forget(member)
@@ -206,7 +206,7 @@ export class NestedEditor {
     return ' '.repeat(offset - this.#splices.lineStart(offset))
   }
 
-  /** Forgets the anchors in a text that goes. */
+  /** Forgets the anchors of a node that is removed. */
   #forget(node: PlacedNode): void {
     if (node.place.anchor) this.#anchors.delete(node.place.anchor)
     for (const member of writtenIn(node)) this.#forget(member)

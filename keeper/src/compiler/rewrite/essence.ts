@@ -1,15 +1,18 @@
-/** The *essence* of a text is all that its program may go by: order and spelling, without comments and empty lines. */
+/** The *essence* of a text is everything that can affect its program: order and spelling, but no comments or empty lines. */
 
 import type { Format } from '../formats/parse.js'
 import { yaml } from '../text/libraries.js'
 import type { SourceText } from './rewrite.js'
 
 const DOUBLE = String.raw`"[^"\\]*(?:\\[^][^"\\]*)*"`
-/** Some programs take a comment after a value for a part of it. So is an empty line before an indented one. */
+/** Keeps a comment after a value, and an empty line before an indented line, because some programs read them as part of the value. */
 const sectionsGaps = /^()(?:[ \t]*[;#].*\n|[ \t]*\n(?![ \t]+[^\s;#]))/gm
 const propertiesGaps = /(?<!\\\n)^()[ \t\f]*(?:[#!].*)?\n/gm
 
-/** Each matches what does not count, after a first group that does. In doubt a comment counts, which costs a signal. */
+/**
+ * Each pattern keeps its first group and drops the rest of its match. An ambiguous comment is kept, which at worst causes a needless
+ * signal.
+ */
 const gaps: Readonly<Partial<Record<Format, RegExp>>> = {
   jsonc: new RegExp(String.raw`(${DOUBLE})|\s+|//.*|/\*[^]*?\*/`, 'g'),
   toml: new RegExp(String.raw`("""(?:\\[^]|[^\\])*?"{3,5}|'''[^]*?'{3,5}|${DOUBLE}|'[^']*')|\s+|#.*`, 'g'),

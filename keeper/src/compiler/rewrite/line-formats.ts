@@ -26,16 +26,16 @@ export interface LineFormat {
   readonly dialect?: SectionDialect
   /** The usual text between a key and its value. */
   readonly gap: string
-  /** The way out if a placeholder's text does not fit. */
+  /** The advice in the error if the format cannot hold a placeholder's text. */
   readonly advice?: string
   textOf(value: Json): string
   /** The key of the scalar at `path`, which begins in its section. Undefined if the format has none. */
   keyOf(path: KeyPath, node: Node): string | undefined
-  /** The ways to write a text in the place of `model`, the best first. The editor takes the first that reads back. */
+  /** The ways to write a text in the place of `model`, the best first. The editor takes the first that parses to the same text. */
   spellings(text: string, model: Node | undefined, indent: string): readonly (string | undefined)[]
 }
 
-/** The quote around a written value, or ''. A quote that belongs to the value is none. */
+/** The quote around a written value, or ''. A quote that is part of the value does not count. */
 function quoteOf(node: Node | undefined): string {
   const { text = '', value } = node ?? {}
   const [firstLine = ''] = String(value).split('\n', 1)
@@ -49,7 +49,7 @@ function literalsOf(text: string): string[] {
   return starts.map((start, index) => text.slice(start, found[index]?.at))
 }
 
-/** What `text` has in the place of the placeholders of `model`. Undefined if it is more than that. */
+/** The parts of `text` that replace the placeholders of `model`. Undefined if the two also differ elsewhere. */
 function fillsOf(model: Node | undefined, text: string): string[] | undefined {
   const [first = '', ...rest] = literalsOf(String(model?.value ?? ''))
   const last = rest.pop()

@@ -1,4 +1,4 @@
-/** A value that knows how its file writes it. Nodes never change, so a part that no overlay touches keeps its identity. */
+/** A node holds a value and its text in the file. Nodes are immutable, so a part that no overlay touches keeps its identity. */
 
 import { plainJson } from '@keeper/proto/wire'
 import { encodeText } from '../../base/codec.js'
@@ -22,7 +22,7 @@ export interface Node {
   readonly tail?: string | undefined
   /** The indent of its line, to which further lines of `text` are relative. */
   readonly indent?: string | undefined
-  /** The written scalar that this one replaces or fills in. It lends its quotes. */
+  /** The written scalar that this one replaces or fills in. The new text uses its style of quotes. */
   readonly model?: Node | undefined
   readonly place?: NodePlace | undefined
 }
@@ -116,8 +116,8 @@ export function overlaid(base: Node | undefined, patch: Node, compiled: Json | u
 }
 
 /**
- * Takes from the compiled value what the files do not say: defaults, and the texts of placeholders. What the schema
- * only converts, such as `30s`, stays as it is written.
+ * Adds what only the compiled value has: defaults, and the texts of placeholders. A value that the schema only converts, such as
+ * `30s`, stays as it is written.
  */
 export function completed(node: Node, compiled: Json): Node {
   if (node.kind === 'scalar') return completedScalar(node, compiled)

@@ -105,7 +105,7 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
     const writer = new TextWriter(splices, lines, outline)
     new LineEditor(splices, writer, outline.documents, documents).edit(outline)
     const result = splices.result()
-    if (!splices.needsProof) return result
+    if (!splices.needsReparse) return result
     const texts = statementsIn(lines.parse, result)?.statements.map(({ node }) => node.value)
     if (isDeepStrictEqual(texts?.sort(), writer.texts.sort())) return result
     throw cannotHold(lines.name, 'its keys and texts beside each other')
@@ -120,7 +120,7 @@ export function edited({ format, text }: SourceText, outline: Outline, documents
         false,
       )
   const result = splices.result()
-  if (!splices.needsProof) return result
+  if (!splices.needsReparse) return result
   const read = parseUserConfig(format, result)
   if (isDeepStrictEqual(read.documents ?? [read.value], wanted.map(plainOf))) return result
   throw cannotHold(

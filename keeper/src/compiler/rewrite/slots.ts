@@ -34,7 +34,7 @@ export function slotsIn(source: SourceText): Slot[] | undefined {
   return slots
 }
 
-/** The text with the values of its slots. Undefined unless each is a scalar of one line, which needs no proof. */
+/** Fills in the slots of a text. Undefined unless each value is a one-line scalar, because other values must be checked by parsing. */
 export function withSlotsFilled({ format, text }: SourceText, slots: readonly Slot[], value: Json): string | undefined {
   const splices = new Splices(text)
   const lines = lineFormats[format]
@@ -47,5 +47,5 @@ export function withSlotsFilled({ format, text }: SourceText, slots: readonly Sl
     if (writer) writer.edit(old, completed(old, part), path)
     else editor.edit(old, completed(old, part), isInline)
   }
-  return splices.needsProof ? undefined : splices.result()
+  return splices.needsReparse ? undefined : splices.result()
 }

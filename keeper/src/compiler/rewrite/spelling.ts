@@ -33,7 +33,7 @@ export interface SpellingJob {
   readonly base: StoredFile
   readonly overlays: readonly StoredFile[]
   readonly documents: readonly number[] | undefined
-  /** Undefined if the base file says all. */
+  /** Undefined if the base file needs no edit. */
   readonly value: Uint8Array | undefined
   /** True if a host may have to fill something in. */
   readonly hasSlots: boolean

@@ -6,10 +6,10 @@ interface Splice {
 }
 
 export class Splices {
-  /** It ends with a line end, so that every line has one. */
+  /** The file's text, with a line end added if its last line has none. */
   readonly text: string
   readonly #lineEnd: string
-  /** False if the file itself lacks that. */
+  /** False if that line end was added. */
   readonly hasLastLineEnd: boolean
   readonly #all: Splice[] = []
 
@@ -19,8 +19,8 @@ export class Splices {
     this.text = this.hasLastLineEnd ? text : text + this.#lineEnd
   }
 
-  /** False if the text has only got other scalars of one line, which cannot change its structure. */
-  get needsProof(): boolean {
+  /** False if the edits only replace one-line scalars, which cannot change the structure of the text. */
+  get needsReparse(): boolean {
     return this.#all.some(({ isScalar }) => !isScalar)
   }
 
@@ -34,7 +34,7 @@ export class Splices {
     this.#all.push({ start, end, text: written, isScalar })
   }
 
-  /** As `replace`, for a scalar that reads as its value wherever a scalar may stand. */
+  /** As `replace`, for a scalar that parses to its value in every position. */
   replaceScalar(start: number, end: number, text: string): void {
     this.replace(start, end, text, !/\n|\\$/.test(text) && !this.text.slice(start, end).includes('\n'))
   }

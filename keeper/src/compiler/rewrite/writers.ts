@@ -2,7 +2,7 @@
 
 import { cannotHold } from '../formats/print.js'
 import { headerOf, isForAllHosts } from '../formats/print-sections.js'
-import { child, type Json } from '../text/json.js'
+import { type Json, pointerOf } from '../text/json.js'
 import type { LineWriter } from './edit-lines.js'
 import { NestedEditor } from './edit-nested.js'
 import type { KeyPath, LineFormat } from './line-formats.js'
@@ -132,5 +132,3 @@ export class TextWriter implements LineWriter {
     )
   }
 }
-
-const pointerOf = (path: KeyPath): string => path.reduce<string>(child, '')

@@ -5,7 +5,6 @@ import type { Format } from '../formats/parse.js'
 import { octalOf } from '../formats/yaml-ambiguities.js'
 import { doubt, type Issue } from '../text/finding.js'
 import {
-  child,
   copy,
   int64Of,
   isArray,
@@ -13,6 +12,7 @@ import {
   type Json,
   type JsonObject,
   numberProblem,
+  pointerOf,
   typeName,
 } from '../text/json.js'
 import { toUnit } from '../text/units.js'
@@ -34,7 +34,7 @@ export function unitsIn(schema: Json, value: Json): [pointer: string, unit: stri
   const found: [string, string][] = []
   walkSchema(schema, schema, value, (schemas, part, path) => {
     const unit = typeof part === 'number' && schemas.find((one) => typeof one.unit === 'string')?.unit
-    if (unit) found.push([path.reduce<string>(child, ''), String(unit)])
+    if (unit) found.push([pointerOf(path), String(unit)])
     return part
   })
   return found
@@ -67,7 +67,7 @@ export function typeText(root: Json, given: Json, format: Format): { value: Json
   const value = walkSchema(root, root, copy(given), (schemas, part, path) => {
     const result = typed(schemas, part)
     const issue = typeof part === 'string' && result !== part && doubtOf(part.trim(), result, format)
-    if (issue && issues.length < limits.warningsPerFileMax) issues.push({ ...issue, pointer: path.reduce(child, '') })
+    if (issue && issues.length < limits.warningsPerFileMax) issues.push({ ...issue, pointer: pointerOf(path) })
     return result
   })
   return { value, issues }

@@ -1,6 +1,6 @@
 import { limits } from '../../base/limits.js'
 import { doubt, type Issue } from '../text/finding.js'
-import { child, isArray, isObject, type Json } from '../text/json.js'
+import { isArray, isObject, type Json, pointerOf } from '../text/json.js'
 import { keyDistance, typoHashes } from '../text/key-distance.js'
 import { walkSchema } from './walk.js'
 
@@ -22,7 +22,7 @@ export function letterCaseIssues(schema: Json, value: Json): Issue[] {
     for (const key of Object.keys(part)) {
       if (names.has(key) || found.has(key) || found.size >= limits.warningsPerFileMax) continue
       const issue = typos?.issueOf(key, absent) ?? inOtherCase(key, absent)
-      if (issue) found.set(key, { ...issue, pointer: [...path, key].reduce<string>(child, ''), side: 'key' })
+      if (issue) found.set(key, { ...issue, pointer: pointerOf([...path, key]), side: 'key' })
     }
     return part
   })

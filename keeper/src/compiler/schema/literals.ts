@@ -10,8 +10,8 @@ import { typesOf } from './convert.js'
 import { ownSchemasBelow, schemasAt, targetOf } from './walk.js'
 
 /**
- * Gives each literal the type that the schema asks for, or its doubt. It changes the values of `parsed` in place.
- * `isList` is true for a list of overlays.
+ * Gives each literal the type that the schema asks for, and reports the literals that stay ambiguous. It changes the values of
+ * `parsed` in place. `isList` is true for a list of overlays.
  */
 export function withLiteralsDecided(parsed: Parsed, root: Json | undefined, isList: boolean): Parsed {
   const { literals = [], value: first } = parsed
@@ -27,7 +27,7 @@ export function withLiteralsDecided(parsed: Parsed, root: Json | undefined, isLi
     const value = root && patch ? decided(root, patch, pointer.slice(top.length), literal, reading) : undefined
     return [{ literal, issue: reading.issue, index, pointer, value }]
   })
-  // An anchor that the schema does not describe follows its aliases.
+  // A YAML anchor that the schema does not describe gets the type of its aliases.
   const byOffset = new Map(
     uses.filter(({ value }) => value !== undefined).map((one) => [one.literal.offset, one.value]),
   )

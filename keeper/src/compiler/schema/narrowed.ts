@@ -13,7 +13,7 @@ const refersElsewhere = /"\$(?:ref":"(?!#\/(?:\$defs|definitions)\/)|dynamicRef|
 /** Matches the text of a schema that may change a value. */
 const mayFill = /"(?:default|\$ref)":/
 
-/** Leaves of each other key only what fills in defaults. Returns a schema that is not separable as it is. */
+/** Reduces the schema of each key outside `changing` to what fills in defaults. A schema that is not separable is returned unchanged. */
 export function narrowed(schema: JsonObject, changing: ReadonlySet<string>): JsonObject {
   const { properties } = schema
   const isSeparable = Object.keys(schema).every((keyword) => separableKeywords.has(keyword))

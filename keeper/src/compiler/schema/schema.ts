@@ -1,5 +1,6 @@
 import type { Ajv, ErrorObject, Options } from 'ajv'
 import { LRUCache } from 'lru-cache'
+import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { parseJson } from '../formats/json.js'
 import type { Issue } from '../text/finding.js'
@@ -115,15 +116,8 @@ export class SchemaCompiler {
         issues: [...unknown.flatMap(({ issue }) => issue ?? []), ...issues],
       }
     } catch (thrown) {
-      return invalidSchema(
-        '',
-        // A RangeError is a stack overflow.
-        thrown instanceof RangeError
-          ? endlessRecursionMessage
-          : thrown instanceof Error
-            ? thrown.message
-            : String(thrown),
-      )
+      // A RangeError is a stack overflow.
+      return invalidSchema('', thrown instanceof RangeError ? endlessRecursionMessage : asKeeperError(thrown).message)
     }
   }
 

@@ -50,7 +50,7 @@ interface Place {
   readonly pointer: string
   /** The schemas of its containers. */
   readonly above: readonly JsonObject[]
-  /** What it inherits from them. */
+  /** True if it inherits `"onChange": "restart"` from its containers. */
   readonly isStartOnly: boolean
   /** True for a named key whose unnamed neighbours have a rule with `*`, which would cover it too. */
   readonly isShadowed: boolean

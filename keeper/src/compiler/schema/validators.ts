@@ -4,7 +4,7 @@ import type { Ajv, KeywordDefinition, Options, ValidateFunction } from 'ajv'
 import type { JsonObject } from '../text/json.js'
 
 export const thriftyOptions: Options = {
-  // The caller does that, to report the place of an error.
+  // The caller validates the schema itself, to report the place of an error.
   validateSchema: false,
   code: {
     optimize: false,
@@ -14,7 +14,7 @@ export const thriftyOptions: Options = {
 }
 
 const QUIET = 'keeper:quiet'
-/** No schema of a user has this very object. */
+/** It is compared by identity, so no user's schema can contain it. */
 const quietMark = {}
 
 /** Leaves out the code that describes errors, which is half of all. */

@@ -1,3 +1,4 @@
+import { attempt } from '../../base/attempt.js'
 import { at, below, isArray, isObject, itemsOf, type Json, type JsonObject, steps } from '../text/json.js'
 
 /** Under these keywords, the keys are names that the user chose. */
@@ -86,10 +87,4 @@ function addWithBranches(all: JsonObject[], root: Json, schema: Json | undefined
     addWithBranches(all, root, branch)
 }
 
-function decode(ref: string): string {
-  try {
-    return decodeURIComponent(ref.slice(1))
-  } catch {
-    return ref.slice(1)
-  }
-}
+const decode = (ref: string): string => attempt(() => decodeURIComponent(ref.slice(1))) ?? ref.slice(1)

@@ -33,6 +33,13 @@ const text = (description: string, pattern = '.'): object => ({
   maxLength: 2_048,
 })
 
+const quantity = (unit: 'ms' | 'bytes', minimum: number, description: string): object => ({
+  type: 'integer',
+  unit,
+  minimum,
+  description,
+})
+
 const argument = { type: ['string', 'number', 'boolean'], pattern: '^[^\\x00]*$', maxLength: limits.programCharsMax }
 
 const command = (description: string): object => ({
@@ -111,12 +118,11 @@ export const deployProperties = {
           maxItems: 8,
           description: 'Labels to spread the instances over, in this order. Default: [zone, host].',
         },
-        hostLost: {
-          type: 'integer',
-          unit: 'ms',
-          minimum: 1_000,
-          description: 'How long a host may be silent before its processes are replaced. Default: 10m.',
-        },
+        hostLost: quantity(
+          'ms',
+          1_000,
+          'How long a host may be silent before its processes are replaced. Default: 10m.',
+        ),
       }),
       env: map(
         'Environment variables. A value may name secrets, as in a config; a rotation then restarts the processes. ' +
@@ -168,7 +174,7 @@ export const deployProperties = {
         '^[a-z]\\w*(?:/[!-~]*)?$',
       ),
       pprof: text(
-        'Where a Go program without the SDK serves net/http/pprof: the name of a port, or a URL on ' + 'loopback.',
+        'Where a Go program without the SDK serves net/http/pprof: the name of a port, or a URL on loopback.',
       ),
       version: {
         type: ['string', 'number'],
@@ -177,24 +183,21 @@ export const deployProperties = {
           'The version that `keeper ps` and `history` show. A process takes it at its next start. Default: ' +
           'the artefact’s file name.',
       },
-      restartAfter: {
-        type: 'integer',
-        unit: 'ms',
-        minimum: 1_000,
-        description: 'How long a process may be unhealthy before it is restarted. Default: never.',
-      },
+      restartAfter: quantity(
+        'ms',
+        1_000,
+        'How long a process may be unhealthy before it is restarted. Default: never.',
+      ),
       stacks: {
         type: 'boolean',
         description: 'Lets `keeper profile --stack` read a hung Node process. This costs a thread. Default: false.',
       },
       limits: object('Limits for each process.', {
-        memory: {
-          type: 'integer',
-          unit: 'bytes',
-          minimum: 1_000_000,
-          description:
-            'The agent kills a process that has more resident memory, with its descendants. File cache does not count.',
-        },
+        memory: quantity(
+          'bytes',
+          1_000_000,
+          'The agent kills a process that has more resident memory, with its descendants. File cache does not count.',
+        ),
         openFiles: {
           type: 'integer',
           minimum: 16,
@@ -202,22 +205,16 @@ export const deployProperties = {
         },
       }),
       logs: object('The rotation of each process’s log.', {
-        size: {
-          type: 'integer',
-          unit: 'bytes',
-          minimum: 1_000,
-          description: 'The size at which the log rotates. Default: 64MiB.',
-        },
+        size: quantity('bytes', 1_000, 'The size at which the log rotates. Default: 64MiB.'),
         keep: { type: 'integer', minimum: 1, maximum: 100, description: 'How many older files stay. Default: 5.' },
       }),
       at: text('A cron expression of five fields, which makes the role a job.', '^\\S+(?: +\\S+){4}$'),
       timeZone: text('The time zone of `at`. A time that a clock change repeats or skips fires once. Default: UTC.'),
-      timeout: {
-        type: 'integer',
-        unit: 'ms',
-        minimum: 1_000,
-        description: 'How long an attempt of a job may run. It is then stopped, and has failed. Default: none.',
-      },
+      timeout: quantity(
+        'ms',
+        1_000,
+        'How long an attempt of a job may run. It is then stopped, and has failed. Default: none.',
+      ),
       retries: {
         type: 'integer',
         minimum: 0,
@@ -239,15 +236,8 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     return { rule: 'role/deploy', pointer: `/deploy${pointer}`, message, schemaPointer: '', isContainer: !pointer }
   }
   const refuse = (pointer: string, message: string): void => void faults.push(faultAt(pointer, message))
-  const {
-    env = {},
-    ports = {},
-    up,
-    metrics,
-    pprof,
-    at: cron,
-    timeZone = 'UTC',
-  } = deploy as Partial<Program> & { at?: string; timeZone?: string }
+  const program = deploy as Partial<Program> & { at?: string; timeZone?: string }
+  const { env = {}, ports = {}, up, metrics, pprof, at: cron, timeZone = 'UTC' } = program
   if (name.split('/').length !== 4) refuse('', 'a role with deploy lies at _keeper/roles/CLUSTER/ROLE')
   else if (name.startsWith('_keeper/roles/_')) refuse('', 'agents do not run Keeper’s own roles')
   if (plainJson(deploy).length > limits.programCharsMax)
@@ -264,8 +254,8 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
       )
     else if (SET_BY_AGENT.some((one) => one === variable))
       refuse(`/env/${variable}`, `the agent sets ${variable} itself: remove it`)
-  for (const [key, message] of loginFaults((deploy as Partial<Program>).artefact)) refuse(`/artefact/${key}`, message)
-  for (const fault of deploySlips(deploy as Partial<Program>).map((slip) => faultAt(...slip)))
+  for (const [key, message] of loginFaults(program.artefact)) refuse(`/artefact/${key}`, message)
+  for (const fault of deploySlips(program).map((slip) => faultAt(...slip)))
     faults.push({ ...fault, ...doubt('slip', fault) })
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
@@ -282,10 +272,10 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     ['pprof', pprof?.includes(':') ? undefined : pprof],
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
-  if (metrics && !isProxied(deploy as Partial<Program>))
+  if (metrics && !isProxied(program))
     refuse('/metrics', `an agent reads the metrics only of a program that it checks: add up: ${metrics.split('/')[0]}`)
-  for (const [pointer, message] of fileFaults(deploy as Partial<Program>)) refuse(pointer, message)
-  const [shared] = sharedPathsOf(deploy as Partial<Program>)
+  for (const [pointer, message] of fileFaults(program)) refuse(pointer, message)
+  const [shared] = sharedPathsOf(program)
   if (shared && Number(at(deploy, '/count')) > 1 && at(deploy, '/place/hosts/host') !== undefined)
     refuse('/render', `all instances are on one host, and would share ${shared}: ${ownFileAdvice(shared)}`)
   if (cron && Number(at(value, '/slots')) < Number(at(deploy, '/count')))
@@ -314,15 +304,8 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<[k
 }
 
 /** Finds contradictory or incomplete settings for rendered files and data. Yields the pointer and the message. */
-function* fileFaults({
-  render = {},
-  signal,
-  onChange,
-  check,
-  verify,
-  init,
-  data,
-}: Partial<Program>): Iterable<[string, string]> {
+function* fileFaults(program: Partial<Program>): Iterable<[string, string]> {
+  const { render = {}, signal, onChange, check, verify, init, data } = program
   const files = Object.values(render)
   for (const [key, given] of Object.entries({ onChange: onChange !== 'restart' && onChange, check, verify }))
     if (given && files.length === 0) yield [`/${key}`, `${key} is about rendered files: add deploy.render`]

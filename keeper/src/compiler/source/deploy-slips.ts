@@ -1,4 +1,4 @@
-/** Finds the texts of `deploy` that would reach a program otherwise than they were meant. */
+/** Finds likely mistakes in the texts of `deploy`, such as a misspelled placeholder or a whole command in one word. */
 
 import type { Program } from '@keeper/agent'
 import { commandsOf } from '@keeper/agent/programs'

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../base/maps.js'
 import type { Format } from '../formats/parse.js'
 import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
@@ -49,8 +50,7 @@ export function groupFiles(
     if (naming.kind === 'refused') findings.push(...inFile(shownPath(file.path), [naming.issue]))
     else if (naming.kind === 'ignored') findings.push(...ignoredNotes(shownPath(file.path), naming.why))
     else {
-      const group = groups.get(naming.name) ?? emptyGroup(naming.name)
-      groups.set(naming.name, group)
+      const group = getOrInsert(groups, naming.name, () => emptyGroup(naming.name))
       if (naming.kind === 'schema') group.schemas.push({ file, format: 'json' })
       else add(group, file, naming, naming.format === 'properties' && isFlat(naming.name))
     }
@@ -150,12 +150,8 @@ export function groupProblems(group: ConfigGroup): Finding[] {
 function twice(files: readonly GroupFile[], what: string): Finding[] {
   if (files.length < 2) return []
   const paths = files.map(({ file }) => file.path)
-  return paths.flatMap((path) =>
-    inFile(path, [
-      {
-        rule: 'name/two-files',
-        message: `two files for the ${what}: also ${paths.filter((other) => other !== path).join(', ')}`,
-      },
-    ]),
-  )
+  return paths.flatMap((path) => {
+    const others = paths.filter((other) => other !== path).join(', ')
+    return inFile(path, [{ rule: 'name/two-files', message: `two files for the ${what}: also ${others}` }])
+  })
 }

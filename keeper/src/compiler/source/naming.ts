@@ -41,13 +41,13 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 
 const documents = /\.(?:md|rst|adoc)$|^(?:README|LICENSE|CODEOWNERS|OWNERS)(?:\.txt)?$/i
 
-/** True for an ignored file that nobody takes for a config, so that a note on it would ask for no action. */
+/** True for an ignored file that is obviously no config. Such a file gets no note. */
 export function isPlainlyNoConfig(path: string): boolean {
   const file = path.slice(path.lastIndexOf('/') + 1)
   return path === SITES_FILE || documents.test(file) || editorTempFiles.test(file)
 }
 
-/** The command line reads it. It lies among the configs if they fill the whole repository. */
+/** Only the command line reads this file. It lies among the configs if the config directory is the repository's root. */
 export const SITES_FILE = 'keeper-sites.yaml'
 export const keeperFolder = '_keeper'
 const likeKeeperFolder = /^_+keepers?$/i
@@ -78,8 +78,8 @@ export function nameOf(path: string, named: NamedFormats): Naming {
 }
 
 /**
- * The format of a file, and its path without the extension. A pattern of the settings holds for an overlay if it fits
- * the path without the label. Schemas and lists of overlays go by their extensions.
+ * The format of a file, and its path without the extension. A pattern of the settings applies to an overlay if it matches the path
+ * without the label. For schemas and lists of overlays, only the extension counts.
  */
 function typedPath(path: string, named: NamedFormats | undefined): { stem: string; format: Format } | undefined {
   const [extension, own] = [posix.extname(path), formatOf(path)]

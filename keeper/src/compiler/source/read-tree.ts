@@ -214,9 +214,14 @@ class TreeWalk {
       if (target === '') return
       stats = await this.#access.lstat(target)
     }
-    if (stats.isDirectory()) return this.#visitFolder(path, name, target, folders, idOf(stats))
     const naming = nameOf(path, this.formats)
     if (naming.kind === 'other') return
+    if (stats.isDirectory()) {
+      if (looksLikeConfig(name))
+        return this.#problem(path, 'name/directory', `${name} is a directory, not a file: rename it`)
+      if (folders.includes(target)) return this.#problem(path, 'read/symlink', 'a symlink that forms a loop')
+      return this.folder(path, [...folders, target], idOf(stats))
+    }
     if (naming.kind === 'ignored') return this.#ignore(path, name, naming.why)
     if (!stats.isFile()) return this.#problem(path, 'read/kind', 'no regular file')
     await this.#file(path, target, stats)
@@ -233,20 +238,6 @@ class TreeWalk {
       this.#problem(path, 'read/symlink', isLoop ? 'a symlink that forms a loop' : 'a symlink that leads nowhere')
     }
     return ''
-  }
-
-  async #visitFolder(
-    path: string,
-    name: string,
-    target: string,
-    folders: readonly string[],
-    id: string,
-  ): Promise<void> {
-    if (nameOf(path, this.formats).kind === 'other') return
-    if (looksLikeConfig(name))
-      return this.#problem(path, 'name/directory', `${name} is a directory, not a file: rename it`)
-    if (folders.includes(target)) return this.#problem(path, 'read/symlink', 'a symlink that forms a loop')
-    await this.folder(path, [...folders, target], id)
   }
 
   async #file(path: string, target: string, stats: BigIntStats): Promise<void> {

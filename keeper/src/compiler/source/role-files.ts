@@ -71,7 +71,7 @@ export const roleSchema = {
   },
 }
 
-/** Says where a key belongs that a role file has at the wrong level. */
+/** If a role file has a key at the wrong level, adds the right level to the message. */
 export function withPlaceHint(name: string, fault: SchemaFault): SchemaFault {
   const [, inDeploy, key = ''] = /^(\/deploy)?\/(\w+)$/.exec(fault.pointer) ?? []
   const { properties } = inDeploy ? roleSchema : (deployProperties.deploy as { properties: object })

@@ -1,6 +1,5 @@
 import { limits } from '../../base/limits.js'
 import { compareText } from '../overlays/overlays.js'
-import { Generations } from '../text/cache.js'
 import type { Finding } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
 import { type ConfigGroup, caseRule, filesOf, foldedName, type GroupFile, groupFiles, prefixesOf } from './group.js'
@@ -161,3 +160,20 @@ const isSame = (before: readonly GroupFile[], after: readonly GroupFile[]): bool
     const other = after[at]
     return other && file.path === other.file.path && file.bytes === other.file.bytes && format === other.format
   })
+
+/** A two-generation cache. `evictUnused` drops the entries that were not used since its previous call. */
+class Generations<V> {
+  #young = new Map<string, V>()
+  #old = new Map<string, V>()
+
+  get(key: string, make: () => V): V {
+    const value = this.#young.get(key) ?? this.#old.get(key) ?? make()
+    this.#young.set(key, value)
+    return value
+  }
+
+  evictUnused(): void {
+    this.#old = this.#young
+    this.#young = new Map()
+  }
+}

@@ -89,7 +89,7 @@ class TreeWatcher implements TreeWatch {
   #problem: string | undefined
   #isClosed = false
   /** The queue that serializes reads of the directory. */
-  #work: Promise<void>
+  #work = Promise.resolve()
 
   constructor(dir: string, options: WatchOptions) {
     this.#dir = dir
@@ -100,7 +100,6 @@ class TreeWatcher implements TreeWatch {
       onError: (error) => this.#onWatchError(error),
     })
     this.#reader = new DirectoryReader(dir, options.pollMs ? undefined : this.#folders)
-    this.#work = Promise.resolve()
     void this.flush()
     this.#scheduleCheck()
     this.#scheduleScan(0)
@@ -271,14 +270,11 @@ class TreeWatcher implements TreeWatch {
   #readErrorOf(thrown: unknown): KeeperError {
     const code = (thrown as NodeJS.ErrnoException).code
     const kept = this.#last ? ': keeping the last configs until it is back' : ': waiting for it'
-    return code === 'ENOENT' || code === 'ENOTDIR'
-      ? new KeeperError('E_NOT_FOUND', `there is no directory ${this.#dir}${kept}`, {}, { cause: thrown })
-      : new KeeperError(
-          'E_UNAVAILABLE',
-          `cannot read ${this.#dir} (${code ?? String(thrown)})${kept}`,
-          {},
-          { cause: thrown },
-        )
+    const isGone = code === 'ENOENT' || code === 'ENOTDIR'
+    const message = isGone
+      ? `there is no directory ${this.#dir}`
+      : `cannot read ${this.#dir} (${code ?? String(thrown)})`
+    return new KeeperError(isGone ? 'E_NOT_FOUND' : 'E_UNAVAILABLE', message + kept, {}, { cause: thrown })
   }
 
   #scheduleCheck(): void {

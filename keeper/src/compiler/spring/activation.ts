@@ -9,7 +9,7 @@ import { indexPattern, itemsOf, type Property } from './keys.js'
 export interface SpringDocument {
   /** Its JSON pointer in the file. */
   readonly at: string
-  /** Without those of the condition. */
+  /** The document's properties, except those that state its condition. */
   readonly properties: readonly Property[]
   readonly condition?: ProfileCondition
 }
@@ -82,8 +82,8 @@ export class Activation {
   }
 
   /**
-   * Has a doubt if the file chooses profiles for a process that names none. An overlay cannot tell that process from one with
-   * another `env`. `inFiles` has the profiles with overlays.
+   * Warns if the file chooses profiles for a process without `env`, because an overlay cannot tell that process from one with another
+   * `env`. `inFiles` has the profiles with overlays.
    */
   withoutEnv(inFiles: ReadonlySet<string>): Issue[] {
     const active = this.#setting('spring.profiles.active')
@@ -117,7 +117,10 @@ export class Activation {
       )
   }
 
-  /** Finds a document that counts by an operator and competes with another profile's, because Spring Boot 2.3 has no steady order for them. */
+  /**
+   * Finds a document whose condition has an operator, and that competes with a document of another profile. Spring Boot 2.3 has no
+   * stable order for the two.
+   */
   unsureOrder(): Issue[] {
     const hasOperator = ({ condition }: SpringDocument): boolean =>
       condition?.alternatives.some(({ kind }) => kind !== 'profile') ?? false

@@ -1,4 +1,4 @@
-/** Reads the keys by which a document says when it counts. */
+/** Reads the keys that state the profiles for which a document is active. */
 
 import { doubt, type Issue } from '../text/finding.js'
 import { isArray, shown } from '../text/json.js'
@@ -22,7 +22,7 @@ export const orAsText = (issue: Issue): Issue => ({
   message: `${issue.message}, or give the file the format text`,
 })
 
-/** A doubt because Spring gives other values. It is a `reading` if Spring gets its values from the rendered file. */
+/** Marks an issue for which Spring gives other values than Keeper. `kind` is `reading` if Spring reads the rendered file itself. */
 export const unlikeSpring = (kind: Doubt, issue: Issue): Issue => doubt(kind, orAsText(issue))
 
 const profileField = 'spring.config.activate.onprofile'

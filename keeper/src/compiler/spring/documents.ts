@@ -26,13 +26,13 @@ export interface Anchored {
 export interface ProfileOverlay extends ListedOverlay {
   /** `value` with its places in the file. */
   readonly tree: TableNode
-  /** The document is for this very profile, and no group has the profile. So its author means an environment. */
+  /** True if the document names this profile directly, and no group contains the profile. Its author then means an environment. */
   readonly isEnvironment: boolean
   /** The indices of all documents that count for the profile, the weakest first. */
   readonly documents: readonly number[]
 }
 
-/** The documents of a file as one value and its overlays. They hold only if no issue is an error. */
+/** The documents of a file as one value and its overlays. They are valid only if no issue is an error. */
 export interface MergedFile extends Anchored {
   readonly profiles: readonly ProfileOverlay[]
   /** The indices of the documents that count for `value`, the weakest first. */
@@ -141,7 +141,7 @@ function readDocument(
   return []
 }
 
-/** Gives for each profile the patches that make its value of `base`, one for each document that takes part. */
+/** Yields for each profile the patches that turn `base` into the profile's value, one for each document that contributes. */
 function* profilesOf(
   activation: Activation,
   base: TableNode,

@@ -181,7 +181,10 @@ function textsIn(value: Json): string[] {
 /** Spring's `${key:default}` and Maven's `@key@`. */
 const placeholder = /\$\{(?!ref:|secret:)[^{}]+\}|(?<![\w@])@[a-z][\w.-]*@(?![\w@])/i
 
-/** Such a text raises no doubt, because every other reader gets it as text too. Some files have hundreds. */
+/**
+ * Finds only the first placeholder, because some files have hundreds. It is no `Doubt`, because every other parser reads it as text
+ * too.
+ */
 function firstPlaceholder(properties: readonly Property[]): Issue[] {
   const first = properties.find(({ value }) => textsIn(value).some((text) => placeholder.test(text)))
   const message =

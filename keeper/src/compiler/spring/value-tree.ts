@@ -25,7 +25,7 @@ export const isTable = (node: TreeNode | undefined): node is TableNode => node !
 
 const isDeleted = (node: TreeNode): boolean => !isTable(node) && isDelete(node.value)
 
-/** Sets the node at `path`. Returns what gave way to it: a leaf above it, or the node that was there. */
+/** Sets the node at `path`. Returns what the node has replaced: a leaf above it, or the node that was there. */
 export function put(root: TableNode, path: readonly string[], node: TreeNode): TreeNode | undefined {
   let table = root
   let displaced: TreeNode | undefined
@@ -62,7 +62,7 @@ export function anchorIn(root: TableNode, pointer: string): string {
   return node.anchor
 }
 
-/** The leaves of the merge patch that makes `after` of `before`. */
+/** The leaves of the merge patch that turns `before` into `after`. */
 export function* changes(
   before: TreeNode | undefined,
   after: TableNode,
@@ -77,7 +77,7 @@ export function* changes(
       yield [[...above, key], node]
   }
   for (const [key, known] of old ?? []) {
-    // A table that another document began anew has lost the key by that document.
+    // If another document has replaced the table, that document counts as the one that removed the key.
     const { at, anchor } = before?.at === after.at ? known : after
     if (!after.members.has(key)) yield [[...above, key], { at, anchor, value: deleted }]
   }

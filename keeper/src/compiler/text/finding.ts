@@ -31,8 +31,13 @@ export const warning = (rule: string, offset: number, message: string): Issue =>
   message,
 })
 
-/** An issue that refuses a new file, and not a stored one. The file must keep the value that earlier releases gave it. */
+/**
+ * Marks an issue that is an error in a new file, but a warning in a stored file. The parser must still return the value that earlier
+ * releases gave the file.
+ */
 export const doubt = (kind: Doubt, issue: Issue): Issue => ({ ...issue, severity: 'warning', doubt: kind })
+
+export const tooDeep: Issue = { rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` }
 
 export const tooManyValues = (offset: number): Issue => ({
   rule: 'limit/values',

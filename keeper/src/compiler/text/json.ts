@@ -25,6 +25,9 @@ export function typeName(value: Json): TypeName {
 export const child = (pointer: string, key: string | number): string =>
   `${pointer}/${typeof key === 'number' ? key : key.includes('~') || key.includes('/') ? escapeKey(key) : key}`
 
+/** `['a', 0]` is `/a/0`. */
+export const pointerOf = (path: readonly (string | number)[]): string => path.reduce<string>(child, '')
+
 const escapeKey = (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1')
 
 /** The steps of a pointer: `/a/b~1c` → `['a', 'b/c']`; '' → []. */
@@ -56,9 +59,14 @@ export function withValue(value: Json | undefined, [key, ...rest]: readonly stri
 /** The pointer of the container: `/a/b` → `/a`; '' stays ''. */
 export const parent = (pointer: string): string => pointer.slice(0, Math.max(0, pointer.lastIndexOf('/')))
 
-/**
- * A deep copy that shares nothing with `value`, so that it may be changed. Depth is bounded by limits.nestingDepthMax.
- */
+/** The pointer, its container, and so on up to the root. */
+export function upwards(pointer: string): string[] {
+  const all = [pointer]
+  for (let up = pointer; up !== ''; all.push(up)) up = parent(up)
+  return all
+}
+
+/** A deep copy that shares nothing with `value`, so that it may be changed. limits.nestingDepthMax bounds the depth. */
 export function copy(value: Json): Json {
   if (isArray(value)) return value.map(copy)
   if (!isObject(value)) return value

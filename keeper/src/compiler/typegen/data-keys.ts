@@ -1,7 +1,7 @@
 /**
- * Tells a table whose keys are data (regions, hosts, ids) from one whose keys are the names of settings. One sample proves
- * neither. Without a schema a struct drops new keys, so doubt speaks for a map. In a schema a map takes misspelled keys, so
- * doubt speaks for a struct.
+ * Guesses whether the keys of a table are data (regions, hosts, ids) or the names of settings. For types without a schema, an unclear
+ * table becomes a map, because a struct would drop new keys. In a schema it becomes a struct, because a map would accept misspelled
+ * keys.
  */
 
 import { groupBy } from '../../base/lists.js'

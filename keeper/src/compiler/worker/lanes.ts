@@ -1,4 +1,4 @@
-/** Says which compiles may run at once, so that a long one holds up no short one. */
+/** Decides which compiles may run at once, so that a long compile does not delay a short one. */
 
 import { limits } from '../../base/limits.js'
 import type { CompileClaim } from '../types.js'
@@ -16,7 +16,10 @@ const widths: Readonly<Record<Lane, number>> = {
   long: limits.longCompilesMax,
 }
 
-/** A second long compile of a source waits for the first. It leaves room to other sources, and then finds its results. */
+/**
+ * A second long compile of a source waits for the first. That leaves room for other sources, and lets the second compile use the
+ * cached results of the first.
+ */
 export function hasRoom({ lane, source }: InLane, running: Iterable<InLane>): boolean {
   const others = [...running].filter((one) => one.lane === lane)
   return others.length < widths[lane] && !(lane === 'long' && others.some((one) => one.source === source))

@@ -10,7 +10,7 @@ import { version } from '../../base/version.js'
 export type Entries = ReadonlyMap<string, Uint8Array>
 
 export interface ResultCacheOptions {
-  /** Where the entries wait for the next process. A file that is missing, damaged or of another version is ignored. */
+  /** The file that keeps the entries across restarts. A file that is missing, damaged or of another version is ignored. */
   readonly file?: string | undefined
   readonly clock?: Clock
   /** Default limits.compileCacheBytes. */
@@ -23,10 +23,10 @@ const slotBytes = 32
 const headBytes = slotBytes + 4
 /** The memory of an entry beside its bytes. */
 const overheadBytes = 400
-/** Each write has all entries. So a process that goes on writes only after this share of them has changed. */
+/** Each write rewrites the whole file. So a running process writes only after this share of the entries has changed. */
 const changedShareMin = 1 / 8
 
-/** Compiled configs of any directory, as encrypted entries that it cannot read itself. No method rejects. */
+/** Caches the compiled configs of all directories. The entries are encrypted, and the cache has no key. No method rejects. */
 export class ResultCache {
   readonly #file: string | undefined
   readonly #clock: Clock
@@ -107,7 +107,7 @@ export class ResultCache {
   }
 }
 
-/** A cache is only a help, so each failure of the file system means that the next process compiles more. */
+/** The cache is optional: after a failure of the file system, the next process only compiles more. */
 const ignore = (): void => {}
 
 const entriesInAPiece = 256

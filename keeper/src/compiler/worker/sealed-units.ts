@@ -6,7 +6,9 @@
 
 import { hash, randomBytes } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
+import { attempt } from '../../base/attempt.js'
 import { limits } from '../../base/limits.js'
+import { getOrInsert } from '../../base/maps.js'
 import { decrypt, encrypt, nonceBytes } from '../../base/sealing.js'
 import { joinShared } from '../../base/shared-bytes.js'
 import type { SavedUnits } from '../config/compiler.js'
@@ -23,9 +25,9 @@ interface Address {
 
 /** The entries of one compile. */
 export class SealedUnits implements SavedUnits {
-  /** What the cache has of `slotsOf`. */
+  /** The entries that the cache has returned for `slotsOf`. */
   found: Entries = new Map()
-  /** For the cache. */
+  /** The new entries, which go into the cache after the compile. */
   readonly made = new Map<string, Uint8Array>()
   readonly #salt: string
   readonly #addresses = new Map<ConfigGroup, Address>()
@@ -43,14 +45,12 @@ export class SealedUnits implements SavedUnits {
     const { slot, key } = this.#addressOf(group)
     const entry = this.found.get(slot)
     if (!entry) return undefined
-    try {
+    return attempt(() => {
       const unit: SavedUnit = deserialize(decrypt(key, entry.subarray(0, nonceBytes), entry.subarray(nonceBytes)))
       // As a view, each blob would take its whole buffer to the other thread.
       const blobs = new Map(Array.from(unit.result.blobs, ([name, view]) => [name, new Uint8Array(view)]))
       return { ...unit, result: { ...unit.result, blobs } }
-    } catch {
-      return undefined
-    }
+    })
   }
 
   set(group: ConfigGroup, unit: SavedUnit): void {
@@ -62,18 +62,16 @@ export class SealedUnits implements SavedUnits {
   }
 
   #addressOf(group: ConfigGroup): Address {
-    const known = this.#addresses.get(group)
-    if (known) return known
-    const files = filesOf(group)
-    const input = JSON.stringify(files.map(({ file, format }) => [file.path, format, hashOf(file.bytes)]))
-    // The versions of a large config share a slot, so that its edits do not displace all other configs.
-    const isLarge = files.some(({ file }) => file.bytes.length >= limits.largeValueBytesMin)
-    const address = {
-      slot: hash('sha256', `slot ${this.#salt} ${isLarge ? group.name : input}`, 'hex'),
-      key: hash('sha256', `key ${this.#salt} ${input}`, 'buffer'),
-    }
-    this.#addresses.set(group, address)
-    return address
+    return getOrInsert(this.#addresses, group, () => {
+      const files = filesOf(group)
+      const input = JSON.stringify(files.map(({ file, format }) => [file.path, format, hashOf(file.bytes)]))
+      // The versions of a large config share a slot, so that its edits do not displace all other configs.
+      const isLarge = files.some(({ file }) => file.bytes.length >= limits.largeValueBytesMin)
+      return {
+        slot: hash('sha256', `slot ${this.#salt} ${isLarge ? group.name : input}`, 'hex'),
+        key: hash('sha256', `key ${this.#salt} ${input}`, 'buffer'),
+      }
+    })
   }
 }
 

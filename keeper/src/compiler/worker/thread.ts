@@ -16,7 +16,7 @@ import {
 } from './messages.js'
 import type { ResultCache } from './result-cache.js'
 
-export type EndReason = 'deadline' | 'memory' | 'closed' | 'gave-way'
+export type EndReason = 'deadline' | 'memory' | 'closed' | 'postponed'
 
 export interface ThreadOptions {
   readonly heapMegabytes: number
@@ -30,12 +30,11 @@ export class ThreadEnd extends Error {
   readonly why: EndReason
   /** The file it worked on, '' when it had begun none. */
   readonly path: string
-  readonly tree: SourceTree
-  constructor(why: EndReason, path: string, tree: SourceTree) {
+
+  constructor(why: EndReason, path: string) {
     super(why)
     this.why = why
     this.path = path
-    this.tree = tree
   }
 }
 
@@ -79,7 +78,7 @@ export class CompileThread {
     })
   }
 
-  /** True once it takes no further compile. */
+  /** True once the thread accepts no further compile. */
   get isEnding(): boolean {
     return this.hasEnded || this.#endedBy !== undefined
   }
@@ -115,7 +114,7 @@ export class CompileThread {
 
   async compile(tree: SourceTree): Promise<CompileOutput> {
     const request = this.#request(tree)
-    if (this.hasEnded) throw this.#end('', tree)
+    if (this.hasEnded) throw this.#end('')
     this.#worker.ref()
     try {
       const response = await this.#answer(request, tree)
@@ -158,7 +157,7 @@ export class CompileThread {
       const onExit = () => {
         const path = tree.files[Atomics.load(this.#progress, 0)]?.path ?? ''
         settle()
-        reject(this.#end(path, tree))
+        reject(this.#end(path))
       }
       const onMessage = (message: CacheQuestion | CompileResponse) => {
         if ('slots' in message) return void this.#cache.find(message.slots).then((found) => worker.postMessage(found))
@@ -172,11 +171,11 @@ export class CompileThread {
   }
 
   /** Builds the error for a thread that has ended: because this side ended it, for lack of memory, or by a bug. */
-  #end(path: string, tree: SourceTree): ThreadEnd | KeeperError {
+  #end(path: string): ThreadEnd | KeeperError {
     const failure = this.#failure
     const isMemory = (failure as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY'
     // An exit that was not requested and has no error is also reported as a lack of memory.
-    if (this.#endedBy !== undefined || isMemory || !failure) return new ThreadEnd(this.#endedBy ?? 'memory', path, tree)
+    if (this.#endedBy !== undefined || isMemory || !failure) return new ThreadEnd(this.#endedBy ?? 'memory', path)
     return new KeeperError('E_INTERNAL', `the compiler's thread failed: ${failure.message}`, {}, { cause: failure })
   }
 }

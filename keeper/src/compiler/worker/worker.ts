@@ -12,7 +12,7 @@ import { CompileThread, ThreadEnd } from './thread.js'
 export interface CompileWorkerOptions {
   /** See `CompileOptions.labels`. */
   readonly labels?: Readonly<Record<string, string>>
-  /** Default: one of its own, in memory. */
+  /** Default: a new cache in memory. */
   readonly cache?: ResultCache
   /** Default limits.compileDeadlineMs. */
   readonly deadlineMs?: number
@@ -40,7 +40,7 @@ export class CompileWorker {
   readonly #options: Required<Omit<CompileWorkerOptions, 'labels'>> & CompileWorkerOptions
   readonly #waiting = new Set<Job>()
   readonly #running = new Map<Job, CompileThread>()
-  /** The last used comes last. Each has the timer that ends it. */
+  /** The most recently used thread comes last. Each thread has the timer that ends it. */
   readonly #idle = new Map<CompileThread, CancelTimer | undefined>()
   #isClosed = false
 
@@ -104,7 +104,7 @@ export class CompileWorker {
     return undefined
   }
 
-  /** One thread stays for the next compile, unless it is heavy. The others end after a rest, to free their memory. */
+  /** One thread stays for the next compile, unless it is heavy. The others end after an idle time, to free their memory. */
   #rest(thread: CompileThread): void {
     const isSpare = (): boolean => thread.isHeavy || this.#idle.size + this.#running.size > 1
     const endIfSpare = (): void => {
@@ -138,8 +138,8 @@ export class CompileWorker {
   #settle(job: Job, thrown: unknown): void {
     if (thrown instanceof KeeperError) job.reject(thrown)
     else if (this.#isClosed || !(thrown instanceof ThreadEnd) || thrown.why === 'closed') job.reject(stopped())
-    else if (thrown.why === 'gave-way') this.#waiting.add(Object.assign(job, { lane: 'long' as const }))
-    else job.resolve(this.#outputOf(thrown))
+    else if (thrown.why === 'postponed') this.#waiting.add(Object.assign(job, { lane: 'long' as const }))
+    else job.resolve(this.#outputOf(thrown, job.tree))
   }
 
   /**
@@ -167,9 +167,9 @@ export class CompileWorker {
     return () => cancel()
   }
 
-  /** Without room in the long lane, the compile is given up, and begins again when there is. */
+  /** If the long lane is full, the compile is aborted, and restarts when that lane has room. */
   #leaveQuickLane(job: Job, thread: CompileThread): void {
-    if (!hasRoom({ ...job, lane: 'long' }, this.#running.keys())) return void thread.end('gave-way')
+    if (!hasRoom({ ...job, lane: 'long' }, this.#running.keys())) return void thread.end('postponed')
     job.lane = 'long'
     this.#startWaiting()
   }
@@ -179,19 +179,14 @@ export class CompileWorker {
     return this.#options.deadlineMs + megabytes * limits.compileMegabyteMs
   }
 
-  #outputOf({ why, path, tree }: ThreadEnd): CompileOutput {
+  #outputOf({ why, path }: ThreadEnd, tree: SourceTree): CompileOutput {
     const isTimeout = why === 'deadline'
     const file = tree.files.find((one) => one.path === path)
     const limit = isTimeout ? `${this.#deadlineOf(file)} ms` : `${this.#options.heapMegabytes} MB of memory`
     const message = `compiling it takes more than ${limit}: ${adviceFor(file, tree, isTimeout)}`
-    const error: Diagnostic = {
-      severity: 'error',
-      rule: isTimeout ? 'limit/compile-time' : 'limit/compile-memory',
-      file: path,
-      message,
-    }
+    const rule = isTimeout ? 'limit/compile-time' : 'limit/compile-memory'
     const code = isTimeout ? 'E_COMPILE_TIMEOUT' : 'E_TOO_LARGE'
-    return refused([...tree.problems, error], code)
+    return refused([...tree.problems, { severity: 'error', rule, file: path, message }], code)
   }
 }
 
