@@ -22,9 +22,12 @@ const chats = {
   },
 }
 
-const [command] = blocksFor('docs/operating/chat.md', import.meta.filename)
+const [command, accessLines] = blocksFor('docs/operating/chat.md', import.meta.filename)
 
-test.each(Object.keys(chats))('a problem and its end reach %s, also after a refusal', async (format) => {
+test.each([
+  ['slack', 'without'],
+  ['feishu', 'with'],
+])('a problem and its end reach %s after a refusal, %s an access file', async (format, access) => {
   const { refusal, success, textOf } = chats[format]
   const texts = []
   const chat = createServer(async (request, response) => {
@@ -42,11 +45,21 @@ test.each(Object.keys(chats))('a problem and its end reach %s, also after a refu
   const keeper = new RunningCommand([...serve, '--listen-client', endpoint, '--listen-http', '127.0.0.1:0'], {
     CHAT_WEBHOOK: `http://127.0.0.1:${chat.address().port}/hook`,
     CHAT_FORMAT: format,
+    ...(access === 'with' && { KEEPER_TOKEN_FILE: join(folder, 'chat.token') }),
   })
   onTestFinished(() => keeper.kill())
-  const run = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: endpoint })
+  let token = ''
+  const run = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: endpoint, KEEPER_TOKEN: token })
   const publish = async (max) =>
     run('apply', await writeTree(join(folder, 'config'), { 'push/room.yaml': `max: ${max}\n` }), '--now')
+  await keeper.says('ready')
+  if (access === 'with') {
+    const create = async (name) => (await run('token', 'create', name)).stdout.trim()
+    await writeTree(folder, { 'chat.token': await create('chat') })
+    token = await create('admin')
+    await writeTree(folder, { 'config/_keeper/access.yaml': `${accessLines}\n- { who: 'token:admin', may: [all] }\n` })
+    await publish(0)
+  }
   await expect.poll(async () => (await run('ps')).stdout).toContain('_keeper/strategies')
   await publish(1)
   const room = await Keeper.join({
@@ -55,13 +68,14 @@ test.each(Object.keys(chats))('a problem and its end reach %s, also after a refu
     instance: 'room-1',
     endpoints: [endpoint],
     stateDir: false,
+    ...(token && { token }),
     logger: silentLogger,
   })
   onTestFinished(() => room.leave())
   await room.config('push/room', { validate: ({ max }) => assert(max < 10) })
 
   await publish(10)
-  const opened = expect.stringMatching(/^Problem: 1 of 1 processes refuses push.room.* \(since 20/)
+  const opened = expect.stringMatching(/^Problem: 1 of 1 processes refuses push.room.* \(rejected push.room, since 20/)
   await expect.poll(() => texts).toEqual([opened, opened])
   await publish(2)
   await expect.poll(() => texts.at(-1)).toMatch(/^Resolved: 1 of 1 processes refuses push.room/)

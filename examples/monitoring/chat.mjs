@@ -40,6 +40,9 @@ export default function sendProblems(keeper) {
     ['problem.closed', 'Resolved'],
   ]))
     keeper.onEvent({ kind }, async ({ problem }) => {
-      if (problem) await send(`${word}: ${problem.title} (since ${new Date(problem.sinceMs).toISOString()})`)
+      if (!problem) return
+      // The title may change while a problem lasts, so the part in brackets pairs the two lines.
+      const since = new Date(problem.sinceMs).toISOString()
+      await send(`${word}: ${problem.title} (${problem.kind} ${problem.subject}, since ${since})`)
     })
 }
