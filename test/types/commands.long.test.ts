@@ -105,10 +105,10 @@ test('a draft lets the 64-bit ids of a file pass, also where a reference takes t
 test('the exported schemas accept the files in _keeper/ that check accepts, and find a misspelled key', async () => {
   const samples = {
     'roles/push/room': [
-      { deploy: { command: ['a'], count: 2 }, drain: '10s', rollout: { steps: [1, '50%'] } },
+      { deploy: { command: ['a'], count: 2, env: { A: 'a' } }, drain: '10s', rollout: { steps: [1, '50%'] } },
       { slot: 1 },
     ],
-    'roles/push/room@site=bj': [{ deploy: { count: 3 } }, { deploy: { cuont: 3 } }],
+    'roles/push/room@site=bj': [{ deploy: { count: 3, env: { A: { $delete: true } } } }, { deploy: { cuont: 3 } }],
     access: [[{ who: 'token:ci', may: ['all'] }], [{ who: 'token:ci', may: ['raed'] }]],
     settings: [
       {

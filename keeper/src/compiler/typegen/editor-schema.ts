@@ -1,4 +1,4 @@
-import { isArray, isObject, itemsOf, type JsonObject } from '../text/json.js'
+import { isArray, isObject, itemsOf, type Json, type JsonObject } from '../text/json.js'
 import { quantityPattern, units } from '../text/units.js'
 import { type SchemaDialect, toDraft07 } from './draft-07.js'
 
@@ -34,6 +34,7 @@ export function forEditors(schema: JsonObject, overlayUrl: string): EditorSchema
 
 const deletion: JsonObject = {
   type: 'object',
+  title: '$delete',
   description: 'Deletes the value that the base has.',
   properties: { $delete: { const: true } },
   required: ['$delete'],
@@ -86,7 +87,13 @@ const overlayDialect = (whole: string): SchemaDialect => ({
     const { oneOf, ...rest } = pointer === '' ? schema : allowPlaceholders(schema)
     // A partial object may fit several branches, so `oneOf` becomes `anyOf`.
     const choice = oneOf === undefined ? rest : { ...rest, allOf: [...itemsOf(rest.allOf), { anyOf: oneOf }] }
-    return isObject(choice.properties) ? { ...choice, properties: deletable(choice.properties) } : choice
+    const { properties, additionalProperties: others } = choice
+    const named = Object.entries(isObject(properties) ? properties : {}).map(([key, one]) => [key, deletable(one)])
+    return {
+      ...choice,
+      ...(isObject(properties) && { properties: Object.fromEntries(named) }),
+      ...(isObject(others) && { additionalProperties: deletable(others) }),
+    }
   },
   below: (keyword) => {
     if (wholeOnly.test(keyword)) return undefined
@@ -95,10 +102,7 @@ const overlayDialect = (whole: string): SchemaDialect => ({
   refer: (pointer) => `#${pointer}`,
 })
 
-const deletable = (properties: JsonObject): JsonObject =>
-  Object.fromEntries(
-    Object.entries(properties).map(([key, schema]) => [key, { anyOf: [schema, { $ref: '#/keeperDelete' }] }]),
-  )
+const deletable = (schema: Json): JsonObject => ({ anyOf: [schema, { $ref: '#/keeperDelete' }] })
 
 const reference = '\\$\\{(?:ref|secret):[^}]+\\}'
 
