@@ -55,7 +55,7 @@ export interface FollowProgress extends Pick<LedgerSummary, 'missing' | 'refused
 export function progressOf(
   context: ConfigContext,
   wanted: Goal,
-  ledger: LedgerSummary,
+  ledger: LedgerSummary & { readonly keepsValues: (path: string) => boolean },
   assessed: ReadonlyMap<string, Settled> = new Map(),
 ): FollowProgress {
   const all = new Map<string, FollowProgress['processes'][number]>(ledger.worst)
@@ -74,7 +74,8 @@ export function progressOf(
   }
   const processes = [...all.values()]
   const isUnchanged = (path: string): boolean =>
-    ledger.readers.get(path)?.delivery.isUnchanged === true && !wanted.names.includes(roleFileName(roleOf(path)))
+    (ledger.readers.get(path)?.delivery.isUnchanged === true || ledger.keepsValues(path)) &&
+    !wanted.names.includes(roleFileName(roleOf(path)))
   const touched = [...all].flatMap(([path, status]) => (status === 'applied' && isUnchanged(path) ? [] : status))
   const unchanged = processes.length - touched.length
   // Leave out skipped and unhealthy processes, because `unsettled` lists them.

@@ -15,6 +15,7 @@ import type { ConfigContext } from '../context.js'
 import { type FollowProgress, type Goal, progressOf } from './follow-progress.js'
 import { withVerdict } from './follow-verdict.js'
 import { type Row, readLedger } from './followed-ledger.js'
+import { keptValueTest } from './kept-values.js'
 import { rowOf } from './ledger-view.js'
 import { type Assessment, SettlingProcesses } from './settling.js'
 
@@ -28,6 +29,7 @@ export async function followChange(
   const timeoutMs = Math.min(request.timeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
   await awaitRevision(context, wanted.revision, signal)
   const { clock, member } = context
+  const keepsValues = keptValueTest(member.store, wanted)
   const ended = new AbortController()
   const changes = new ChangeFlag(ended.signal)
   let before: FollowProgress | undefined
@@ -50,7 +52,7 @@ export async function followChange(
       const holdMs = Math.min(leftMs, Math.max(limits.waitHealthMs, before ? 0 : pushMs))
       const ledger = await readLedger(context, wanted, { holdMs, mayLack })
       const progressBy = (assessment: Assessment | undefined): FollowProgress => {
-        const counted = progressOf(context, wanted, ledger, assessment?.settled)
+        const counted = progressOf(context, wanted, { ...ledger, keepsValues }, assessment?.settled)
         return settling && assessment
           ? withVerdict(counted, before, { goal: wanted, settling, assessment, isOneView })
           : counted
