@@ -93,6 +93,9 @@ export async function undoTarget(
   return waitForPublished(context, result, wait)
 }
 
+export const heldLine = (names: readonly string[]): string =>
+  `held: ${names.join(', ')}; a hold ends when the files are corrected, or with \`keeper release NAME\``
+
 function afterLines(
   { set }: UndoTarget,
   { changed, deltas, secret }: PublishResult__Output,
@@ -101,10 +104,5 @@ function afterLines(
 ): string[] {
   const held = changed && !secret ? deltas.map(({ name }) => name) : []
   const rest = `r${set.revision} also changed these, which stay: ${staying.join(', ')}; \`keeper undo r${set.revision}${siteOption}\` takes them back`
-  return [
-    ...(held.length > 0
-      ? [`held: ${held.join(', ')}; a hold ends when the files are corrected, or with \`keeper release NAME\``]
-      : []),
-    ...(staying.length > 0 ? [rest] : []),
-  ]
+  return [...(held.length > 0 ? [heldLine(held)] : []), ...(staying.length > 0 ? [rest] : [])]
 }

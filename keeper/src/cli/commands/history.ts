@@ -25,6 +25,7 @@ import { printPublished } from '../output/published.js'
 import { secretText } from '../output/secret-change.js'
 import { staleJson, warnIfStale } from '../output/stale.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
+import { heldLine } from '../undoing.js'
 import { waitForPublished } from '../waiting/change.js'
 
 interface HistoryOptions {
@@ -197,6 +198,7 @@ export function rollbackCommand(): Command {
         const wait = parseWait(options, context.output)
         const result = await sendRollback(context, await storedName(context, name), options)
         const code = printPublished(context.output, result)
+        if (result.changed && !context.output.json) context.output.error(heldLine([name]))
         if (code !== 0 || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
       }),
