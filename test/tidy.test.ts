@@ -114,7 +114,7 @@ function isAllowed(from: string, to: string): boolean {
       'client/verdict-text.ts',
       'model/difference.ts',
       'model/drain.ts',
-      'base/times.ts',
+      'base/moment.ts',
       'model/problems/sentence.ts',
       'model/problems/texts.ts',
       'base/safe-text.ts',

@@ -144,7 +144,7 @@ describe.skipIf(!chromiumPath)('the console where access is set up', () => {
 
   test('a host is resumed, a process is started, and control is paused and resumed', async () => {
     await tab.go('hosts')
-    await tab.shows(/h1.*drained.*bad memory/, 'tr')
+    await tab.shows(/h1.*draining.*bad memory/, 'tr')
     await tab.fitsPhone('hosts')
     await press('Resume host h1', 'new memory')
     await tab.go('')

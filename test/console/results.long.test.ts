@@ -1,6 +1,9 @@
+import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { onTerminal } from '../harness/terminal.js'
+import { writeTree } from '../harness/tree.js'
 import { chromiumPath } from './browser.js'
 import { Shop } from './shop.js'
 
@@ -60,13 +63,16 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     await shop?.end()
   })
 
-  test('the approval of a rollout shows its diff and the skipped steps, and then counts the processes', async () => {
+  test('the approval of a rollout shows its diff, the skipped steps and a newer pause, and then counts the processes', async () => {
     const revision = await shop.publish('larger pools', { 'shop/cart.yaml': 'pool: 20\n' })
     await oncall.go('rollouts')
-    await oncall.shows(`1 of 3 shop/cart has ${revision}`)
+    await oncall.shows(`1 of 3 shop/cart is healthy with ${revision}`)
     await press(oncall, `Approve ${revision}`)
     await oncall.shows(/pool 10 → 20.*step 1 of 3. The remaining steps are skipped. 1 of 3 processes/, 'dialog')
+    await shop.command('rollout', 'pause', 'shop/cart', '--reason', 'let me look')
     await send(oncall, 'the canary is well')
+    await oncall.shows(/paused it at step 1 of 3. “let me look”.*Nothing was done/, 'dialog')
+    await oncall.page.click('[type=submit]')
     await oncall.shows(new RegExp(`Accepted as ${revision}.*3/3 applied`), 'dialog')
     await close(oncall)
   })
@@ -82,6 +88,21 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     await send(oncall, 'one more')
     await oncall.shows('40/40 applied, 20 unchanged', '.arrival')
     expect(await shop.command('undo', 'shop/edge', '--wait')).toContain('40/40 applied, 20 unchanged')
+  })
+
+  test('a wait counts the processes that its plan counted, also when an overlay is removed', async () => {
+    await shop.command('release', 'shop/edge')
+    const overlay = { 'shop/edge@instance=edge-30.yaml': 'pool: 12\n' }
+    const folder = await writeTree(join(shop.deployment.folder, 'config'), overlay)
+    const apply = () => shop.command('apply', folder, '--source', 'ci', '--wait', '1')
+    expect(await apply()).toContain('1/1 applied, 59 unchanged')
+    await rm(join(folder, Object.keys(overlay)[0]))
+    expect(await apply()).toContain('1/1 applied, 59 unchanged')
+  })
+
+  test('the value "as seen by" a label is that of its overlay', async () => {
+    await oncall.go('config/shop/edge?as=zone%3Dbj')
+    await oncall.shows(/port81.*edge@zone=bj/, 'tr')
   })
 
   test('a rollback is refused after a publish that its preview did not show, and is previewed again', async () => {
@@ -252,7 +273,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
       expect(shown).toMatch(
         columns === 120 ? /^INSTANCE +ROLE +STATE +HEALTH .*CPU +MEMORY .*HOST .*CURRENT\n/ : /^INSTANCE/,
       )
-      expect(shown.match(/and 57 more: stopped/g)).toHaveLength(1)
+      expect(shown.match(/: stopped .* by /g), shown).toHaveLength(1)
     }
     expect(await shop.command('ps')).toMatch(/^INSTANCE +ROLE +STATE +SLOT .* FDS .*WHY NOT\n/)
   })
@@ -265,7 +286,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     await close(oncall)
     await oncall.shows('Resume host h1', 'button')
     await oncall.go('')
-    await oncall.shows('4 processes of shop/cart cannot leave host h1')
+    await oncall.shows('6 processes cannot leave host h1')
     expect(await shop.command('host', 'list')).toContain('draining')
     await shop.command('host', 'resume', 'h1')
   })
@@ -275,7 +296,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     await shop.publish('tax', { 'shop/tax.yaml': 'a: 1\n', ...tree })
     await expect(shop.publish('no tax', { 'shop/tax.yaml': '{}\n' })).rejects.toThrow('parked')
     await oncall.go('rollouts')
-    await oncall.shows('1 of 4 shop/cart has')
+    await oncall.shows('1 of 4 shop/cart is healthy')
     for (const name of ['n2', 'n3']) await shop.deployment.cluster.kill(name, 'SIGKILL')
     await oncall.page.evaluate(`window.texts = []
       new MutationObserver(() => texts.push(document.body.textContent)).observe(document.body, { subtree: true, childList: true, characterData: true })`)

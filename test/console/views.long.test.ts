@@ -141,7 +141,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', () => {
     await page.getByRole('link', { name: staged, exact: true }).click()
     await tab.shows('larger gates', '[aria-selected]')
     await page.keyboard.press('4')
-    await tab.shows(`1 of 4 push/gate has ${staged}`)
+    await tab.shows(`1 of 4 push/gate is healthy with ${staged}`)
     await tab.shows('keeper rollout pause push/gate')
   })
 

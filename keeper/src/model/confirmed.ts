@@ -3,7 +3,7 @@
 import { KeeperError } from '../base/errors.js'
 import type { Operation, StoreReader } from '../store/types.js'
 import type { ClientRequest } from './records/request.js'
-import { type RecordKind, recordPath } from './records.js'
+import { decodeRecord, type RecordKind, recordPath } from './records.js'
 
 /** The kinds of records that hold a person's decision, each with its name in messages. */
 const decisions: Readonly<Record<string, (path: string) => string>> = {
@@ -29,8 +29,10 @@ export function requireAsSeen(
     if (!('key' in operation)) continue
     const { kind, path } = recordPath(operation.key)
     const record = decisions[kind] && store.get('system', operation.key)
-    // The leader rewrites a rollout at each step, so only a newer rollout counts.
-    const revision = (kind === 'rollout' ? record?.createRevision : record?.modRevision) ?? 0
+    // The leader rewrites a running rollout at each step, so there only a newer rollout or a pause counts.
+    const isRunning =
+      record && kind === 'rollout' && !decodeRecord(kind, record.value).roles.some(({ paused }) => paused)
+    const revision = (isRunning ? record.createRevision : record?.modRevision) ?? 0
     if (revision <= seen) continue
     const message = `${decisions[kind]?.(path)} changed in r${revision}, after what you saw; nothing was done`
     throw new KeeperError('E_MOVED', message, { names: [] })

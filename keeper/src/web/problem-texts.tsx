@@ -3,7 +3,7 @@
 import type { ComponentChildren, VNode } from 'preact'
 import type { ShownProblem } from '../features/console/types.js'
 import type { PhrasePart, Sentence } from '../model/problems/sentence.js'
-import { problemTextOf } from '../model/problems/texts.js'
+import { partText, problemTextOf } from '../model/problems/texts.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
 import { configLink, mono, processLink, shortList } from './parts/inline.js'
@@ -29,6 +29,7 @@ function viewOf(
 ): [href: string, Phrase] | undefined {
   if (kind === 'keeper-silent' && count > 0)
     return [hrefOf('processes', '', { health: 'unknown' }), 'which processes are unknown']
+  if (kind === 'drain-stuck') return [hrefOf('processes', '', { host: subject }), 'its processes']
   if (kind === 'blocked') return [hrefOf('process', first), 'where it hangs']
   if (verb === 'profile' && !profile?.id) return [hrefOf('profiles', first), 'where its time goes']
   if (verb === 'logs') return [hrefOf('process', first), 'its log and exits']
@@ -75,7 +76,7 @@ export function shownProblem(problem: ShownProblem): Shown {
     sentence(phrase as Phrase, ...parts.map(shownPart))
   const view = viewOf(problem, command)
   return {
-    title: translate(title).join(''),
+    title: t(title[0] as Phrase, ...(title.slice(1) as PhrasePart[]).map(partText)),
     detail: detail.map((one, at) => [at > 0 && ' ', translate(one)]),
     advice: [
       advice.map((one) => <p>{translate(one)}</p>),

@@ -96,7 +96,8 @@ async function list(context: Context): Promise<undefined> {
     host.name,
     host.state,
     ago(Number(host.sinceMs), Date.now()),
-    `${host.up}/${host.processes}`,
+    // Without a quorum, no report of a process arrives.
+    `${Number(answer.oldSinceMs) > 0 ? '?' : host.up}/${host.processes}`,
     labelText(host.labels) || '-',
     drainedText(host) || '-',
     versionText(host.version),

@@ -87,7 +87,10 @@ export interface Plan {
   /** The messages of the guards that would park the change. */
   readonly guards: readonly string[]
   /** For the approval of a running rollout: its roles, whose remaining steps are skipped. */
-  readonly promoted?: readonly Pick<RolloutView__Output, 'role' | 'step' | 'steps' | 'have' | 'processes'>[]
+  readonly promoted?: readonly Pick<
+    RolloutView__Output,
+    'role' | 'step' | 'steps' | 'have' | 'processes' | 'stateBy' | 'stateReason'
+  >[]
   /** For an undo: the processes that have hung since the change. They apply the undo only after a restart. */
   readonly hung?: readonly string[]
 }

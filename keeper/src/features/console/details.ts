@@ -55,9 +55,19 @@ async function configs({ client, query }: RequestContext<'configs'>): Promise<De
 async function value({ client, query }: RequestContext<'value'>): Promise<Details['value']> {
   // `as` is either labels, such as `zone=bj`, or an instance name.
   const { as = '' } = query
-  const viewer = as.includes('=') ? { asLabels: parseLabels('as', as) } : { asInstance: as }
+  const name = required(query, 'name')
+  // Labels add to those of the config's audience, so that `zone=bj` alone selects an overlay.
+  const withAudience = async (): Promise<Record<string, string>> => {
+    const { configs } = await client.call('configs', 'List', { prefix: name, orOld: true })
+    const audience = Object.entries(configs.find((one) => one.name === name)?.audience ?? {})
+    return {
+      ...Object.fromEntries(audience.map(([label, values]) => [label, values.split('|')[0] ?? ''])),
+      ...parseLabels('as', as),
+    }
+  }
+  const viewer = as.includes('=') ? { asLabels: await withAudience() } : { asInstance: as }
   const { revision, values } = await client.call('changes', 'Explain', {
-    name: required(query, 'name'),
+    name,
     ...viewer,
     orOld: true,
   })

@@ -77,10 +77,7 @@ export function hostList({ facts, processes }: Fleet, query: Query<'hosts'>): Li
     processes.filter(({ row }) => row.deployed && row.health === 'unknown'),
     ({ row }) => row.host,
   )
-  const stuck = groupBy(
-    facts.problems.filter(({ kind }) => kind === 'drain-stuck'),
-    ({ subject }) => subject,
-  )
+  const stuck = facts.problems.filter(({ kind }) => kind === 'drain-stuck')
   const all = (fleet?.hosts ?? []).map(
     ({ name, state, labels, processes, up, drainedBy, drainedReason, ...host }): HostRow => {
       const here = sampled.get(name) ?? []
@@ -93,7 +90,7 @@ export function hostList({ facts, processes }: Fleet, query: Query<'hosts'>): Li
         up,
         unknown: unknown.get(name)?.length ?? 0,
         stopped: host.stopped,
-        stuck: stuck.get(name)?.reduce((total, { count }) => total + count, 0) ?? 0,
+        stuck: stuck.find(({ subject }) => subject === name)?.count ?? 0,
         drainedBy,
         drainedReason,
         version: host.version,

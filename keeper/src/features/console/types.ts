@@ -148,7 +148,7 @@ export interface ShownRollout extends Authored {
   /** The number of steps that have begun. */
   readonly step: number
   readonly steps: number
-  /** The number of processes that have the change, out of `processes`. */
+  /** The number of processes that are healthy with the change, out of `processes`. */
   readonly have: number
   readonly processes: number
   /** The number of unreachable processes, which the rollout skips. */

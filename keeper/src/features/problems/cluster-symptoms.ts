@@ -210,9 +210,10 @@ export class ClusterSymptoms {
     })
   }
 
+  /** Every client sees the problems of hosts, so these name no process. */
   #ofDrains(): Symptom[] {
-    return [...this.#sources.waits()].flatMap(([process, { stuckOn: subject, why: reason }]) =>
-      subject ? { kind: 'drain-stuck', subject, role: roleOf(process), process, reason } : [],
+    return [...this.#sources.waits()].flatMap(([item, { stuckOn: subject }]) =>
+      subject ? { kind: 'drain-stuck', subject, role: '', item, reason: '' } : [],
     )
   }
 

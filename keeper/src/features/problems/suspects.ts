@@ -68,7 +68,7 @@ export class Suspects {
   /** Returns the suspects, newest first. If the problem names a revision or a rollout, that is the first. */
   of(problem: ProblemScope): Suspect[] {
     if (problem.kind === 'refused') return this.#ofAccess(problem)
-    if (problem.role === '' || ['token', 'crowded', 'fenced', 'drain-stuck'].includes(problem.kind)) return []
+    if (problem.role === '' || ['token', 'crowded', 'fenced'].includes(problem.kind)) return []
     // If a revert is stuck, the newest change is the undo, which must not be undone.
     if (problem.kind === 'rollout-stuck' && !problem.rollout) return []
     // A process that is behind may hang on an earlier revision than the wanted one.

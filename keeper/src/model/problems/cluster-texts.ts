@@ -174,16 +174,11 @@ export const clusterTexts = {
     advice: [['See whether the host and its agent run. The processes of a lost host move by themselves.']],
     command: ['keeper', 'host', 'list'],
   }),
-  'drain-stuck': ({ subject, role, count, reason }) => ({
-    title: [
-      '{0} process of {1} cannot leave host {2}|{0} processes of {1} cannot leave host {2}',
-      count,
-      role,
-      subject,
-    ],
-    detail: [verbatim(reason)],
-    advice: [['The host is not empty. Add a host that fits, stop the processes, or end the drain:']],
-    command: ['keeper', 'host', 'resume', subject],
+  'drain-stuck': ({ subject, count }) => ({
+    title: ['{0} process cannot leave host {1}|{0} processes cannot leave host {1}', count, subject],
+    detail: [['The host is drained, but it is not empty.']],
+    advice: [['Add a host that fits, stop the processes, or resume the host. This says why each stays:']],
+    command: ['keeper', 'ps', `host=${subject}`],
   }),
   'tree-closed': ({ subject, reason }) => ({
     title: ['The import of the ZooKeeper path {0} has not finished', subject.replace(/^zk:/, '')],

@@ -261,7 +261,7 @@ export const processTexts = {
             problem,
           ),
           detail: [withReason(problem)],
-          advice: [['No agent restarts them. Restart those that the ledger lists, one after the other:']],
+          advice: [['Nothing restarts them by itself. Restart those that the ledger lists, one after the other:']],
         }
       : {
           title: configSentence('{0} of {1} processes did not apply {2}', problem),

@@ -14,15 +14,15 @@ const problemTexts: ProblemTexts = { ...clusterTexts, ...processTexts }
 export const problemTextOf = (problem: Problem): ProblemText =>
   (problemTexts[problem.kind] ?? problemTexts.unread)(problem)
 
-function textOf(part: PhrasePart): string {
-  if (typeof part !== 'object') return String(part)
+export function partText(part: PhrasePart): string | number {
+  if (typeof part !== 'object') return part
   if (!('processes' in part)) return 'name' in part ? part.name : part.config
   const shown = part.processes.slice(0, 3).map(instance)
   return shown.join(', ') + (part.count > shown.length ? ` and ${part.count - shown.length} more` : '')
 }
 
 export const inEnglish = (sentences: readonly Sentence[]): string =>
-  sentences.map(([phrase, ...parts]) => filled(phrase, parts[0] === 1, parts.map(textOf)).join('')).join(' ')
+  sentences.map(([phrase, ...parts]) => filled(phrase, parts[0] === 1, parts.map(partText)).join('')).join(' ')
 
 export interface PlainProblemText {
   readonly title: string

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact'
-import { parseTime } from '../../base/times.js'
+import { momentOf } from '../../base/moment.js'
 import type { ProcessRow } from '../../features/console/types.js'
 import { now } from '../api.js'
 import { settings } from '../settings.js'
@@ -63,16 +63,13 @@ export function withZone(text = '', minutes = 0): string {
  * stays as it is, and so does a mistyped text, which the keeper explains. `since` is the start of the range, if this is its end.
  */
 export function completedTime(text: string, since?: string): string {
-  if (!lacksZone.test(text)) return text
-  try {
-    const fromMs = since ? parseTime('', withZone(since), now()).firstMs : undefined
-    const { firstMs, lastMs } = parseTime('', withZone(text, offsetMinutes(now())), now(), fromMs)
-    const typed = new Date(firstMs + offsetMinutes(now()) * 60_000).toISOString().replace('T', ' ')
-    const spanMs = lastMs - firstMs
-    const length =
-      spanMs > 60_000 ? 'YYYY-MM-DD'.length : spanMs > 1_000 ? 'YYYY-MM-DD hh:mm'.length : 'YYYY-MM-DD hh:mm:ss'.length
-    return withZone(typed.slice(0, length), offsetMinutes(firstMs))
-  } catch {
-    return text
-  }
+  const read = (time: string, fromMs?: number): ReturnType<typeof momentOf> =>
+    momentOf(time.toLowerCase(), now(), fromMs)
+  const minutes = offsetMinutes(now())
+  const span = lacksZone.test(text) ? read(withZone(text, minutes), read(withZone(since))?.firstMs) : undefined
+  if (!span?.firstMs) return text
+  const spanMs = span.lastMs - span.firstMs
+  const form = spanMs > 60_000 ? 'YYYY-MM-DD' : spanMs > 1_000 ? 'YYYY-MM-DD hh:mm' : 'YYYY-MM-DD hh:mm:ss'
+  const typed = new Date(span.firstMs + minutes * 60_000).toISOString().replace('T', ' ')
+  return withZone(typed.slice(0, form.length), offsetMinutes(span.firstMs))
 }

@@ -69,7 +69,7 @@ export const actions = {
   drain: {
     command: ['host', 'drain'],
     label: 'Drain host {0}',
-    effect: 'All processes of this host move to other hosts.',
+    effect: 'The processes of this host move to other hosts. One that no other host can take stays.',
   },
   'host-resume': { command: ['host', 'resume'], label: 'Resume host {0}', effect: 'The host takes processes again.' },
   'profiling-off': {

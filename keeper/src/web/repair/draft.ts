@@ -1,6 +1,6 @@
 /** The text in the editor, and the live file that it was made from. */
 
-import { applyPatch, type StructuredPatch, structuredPatch } from 'diff'
+import { type StructuredPatch, structuredPatch } from 'diff'
 import { consoleLimits } from '../../base/limits/console.js'
 import type { LiveFile } from '../../features/console/types.js'
 
@@ -35,8 +35,16 @@ export function merged({ base, text }: Draft, live: LiveFile): string | undefine
     ({ oldStart, oldLines }, at) =>
       (hunks[at + 1]?.oldStart ?? Number.POSITIVE_INFINITY) < oldStart + Math.max(1, oldLines),
   )
-  return overlaps ? undefined : applyPatch(original, { ...mine, hunks }) || undefined
+  if (overlaps) return undefined
+  // The library's applyPatch would bring its parser into the page, which has a size limit.
+  const lines = original.split(/(?<=\n)/)
+  for (const hunk of hunks.toReversed()) lines.splice(hunk.oldStart - 1, hunk.oldLines, addedText(hunk.lines))
+  return lines.join('')
 }
+
+/** The text that a hunk adds. A line that begins with a backslash says that the line before it has no line end. */
+const addedText = (lines: readonly string[]): string =>
+  lines.map((line, at) => (line[0] === '+' ? line.slice(1) + (lines[at + 1]?.[0] === '\\' ? '' : '\n') : '')).join('')
 
 const excerptChars = 40
 

@@ -129,7 +129,8 @@ function arrivalView(arrival: Arrival, revision: number): VNode {
   return (
     <>
       <p class={hasFailures ? 'wrong b' : 'b'}>
-        {arrivalLine(arrival)}{' '}
+        {arrivalLine(arrival)}
+        {t('. ')}
         {!done && !hasFailures && !isOnlyHung && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
       </p>
       {shareBar([

@@ -4,7 +4,7 @@ import { keeperCommand } from '../parts/commands.js'
 import { diffView, partTitle } from '../parts/diff.js'
 import { pathList } from '../parts/event-log.js'
 import { instanceOf, mark, mono } from '../parts/inline.js'
-import { type Phrase, sentence, stateWord, t } from '../words.js'
+import { type Phrase, person, quoted, sentence, stateWord, t } from '../words.js'
 
 export const diagnosticText = ({ pointer, message }: ShownDiagnostic): string =>
   pointer ? `${pointer}: ${message}` : message
@@ -76,11 +76,12 @@ export const planView = (
     {deltas.map((delta) => deltaView(delta, rest))}
     {total > deltas.length && <p>{t('{0} more are not shown.', total - deltas.length)}</p>}
     {touches.map(touchLine)}
-    {promoted.map(({ role, step, steps, have, processes }) => (
+    {promoted.map(({ role, step, steps, have, processes, stateBy, stateReason }) => (
       <p>
         {mark('change')}
         {t('{0} is at step {1} of {2}. The remaining steps are skipped.', role, step, steps)}{' '}
-        {t('{0} of {1} processes have the change, and the others get it at once.', have, processes)}
+        {t('{0} of {1} processes are healthy with the change so far.', have, processes)}{' '}
+        {stateBy && `${t('{0} paused it at step {1} of {2}.', person(stateBy), step, steps)} ${quoted(stateReason)}`}
       </p>
     ))}
     {total === 0 && !refusal && !secret && <p>{t('Nothing would change.')}</p>}

@@ -186,7 +186,10 @@ function OneConfig(props: Props): VNode {
           </div>
           {!summary.hasAccessFile && (
             <p class="dim">
-              {sentence('To edit and repair in this page, set up a login with {0}.', mono('keeper access init'))}
+              {sentence(
+                'To edit and repair in this page, publish an access file, {0}, and log in.',
+                mono('_keeper/access.yaml'),
+              )}
             </p>
           )}
         </>

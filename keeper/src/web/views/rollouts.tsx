@@ -13,7 +13,7 @@ import { progressWords } from './config.js'
 export const rolloutTitle = ({ have, processes, role, revision }: ShownRollout, { oldSinceMs }: Summary): string =>
   oldSinceMs > 0
     ? t('{0} is being rolled out to {1}', `r${revision}`, role)
-    : t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
+    : t('{0} of {1} {2} is healthy with {3}|{0} of {1} {2} are healthy with {3}', have, processes, role, `r${revision}`)
 
 /** Describes what a rollout is waiting for. `braked` means that too many hosts or processes do not respond. */
 export function rolloutState(rollout: ShownRollout, { oldSinceMs }: Summary): string {
