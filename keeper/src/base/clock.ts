@@ -27,7 +27,7 @@ export const systemClock: Clock = {
 /** A timer may fire this much early. */
 const EARLY_MS = 5
 
-/** The time until the next multiple of `periodMs`. Periodic work that waits so wakes the process once for all of it. */
+/** The time until the next multiple of `periodMs`. Periodic tasks that use it run together, so the process wakes only once for them. */
 export const untilNext = (clock: Pick<Clock, 'monotonic'>, periodMs: number): number =>
   Math.ceil(periodMs + EARLY_MS - ((clock.monotonic() + EARLY_MS) % periodMs))
 

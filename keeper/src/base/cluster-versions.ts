@@ -1,6 +1,6 @@
 /**
- * The cluster version is the highest one that all members of the keeper cluster understand. A command, a record or a
- * request that a keeper of the previous release would misread waits for its version.
+ * The cluster version is the highest one that all members of the keeper cluster understand. A command, a record or a request that a
+ * keeper of the previous release would misread is used only once the cluster has reached its version.
  */
 
 /** The newest cluster version that this program understands. */
@@ -12,7 +12,7 @@ export const previousRelease = { number: '0.14.0', clusterVersion: 14 } as const
 /** The next step for keepers that are older than the previous release. */
 export const waysToUpgrade = `upgrade to ${previousRelease.number} first, or stop all keepers and upgrade them together (docs/operating/upgrading.md)`
 
-/** The cluster version from which each thing holds. A row up to the previous release says what an old log means. */
+/** The first cluster version with each feature. Entries up to the previous release remain, because they define how old logs are read. */
 export const sinceVersion = {
   /**
    * The dedup table stores the results of consecutive single puts in one record, and the history omits optional index

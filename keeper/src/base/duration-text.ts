@@ -8,7 +8,7 @@ export function durationOf(text: string): number {
   return Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
 }
 
-/** The largest unit of which a duration has about two; `ms` for a part of a second. */
+/** The largest unit that fits about twice into the duration. `ms` for less than a second. */
 export function spokenUnit(ms: number): { readonly name: string; readonly ms: number } {
   const large = ['d', 'h', 'min'].find((name) => ms >= 1.9 * (units[name] as number))
   const name = large ?? (ms > 0 && ms < 1_000 ? 'ms' : 's')

@@ -1,4 +1,5 @@
 import { systemClock } from './clock.js'
+import { getOrInsert } from './maps.js'
 
 /** Upper bounds of the buckets, as etcd's histograms of disk time have them: 1 ms, doubled 13 times. */
 export const bucketsMs: readonly number[] = Array.from({ length: 14 }, (_, at) => 2 ** at)
@@ -28,9 +29,7 @@ export class Timings {
   readonly requests = new Map<string, Durations>()
 
   request(method: string): Durations {
-    const durations = this.requests.get(method) ?? new Durations()
-    this.requests.set(method, durations)
-    return durations
+    return getOrInsert(this.requests, method, () => new Durations())
   }
 }
 

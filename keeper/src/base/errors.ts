@@ -48,6 +48,10 @@ const kind = (
   { exit = 'failed', retry = false }: { exit?: keyof typeof ExitCode; retry?: boolean } = {},
 ): ErrorKind => ({ grpc: GrpcStatus[grpc], exit: ExitCode[exit], retry, fix })
 
+const precondition = (fix: string): ErrorKind => kind('failedPrecondition', fix)
+const conflict = (fix: string): ErrorKind => kind('failedPrecondition', fix, { exit: 'conflict' })
+const unavailable = (fix: string): ErrorKind => kind('unavailable', fix, { retry: true })
+
 export const errorKinds = {
   // requests
   E_INVALID_ARGUMENT: kind('invalidArgument', 'Correct the argument named in the message.', { exit: 'usage' }),
@@ -63,68 +67,41 @@ export const errorKinds = {
       retry: true,
     },
   ),
-  E_HELD: kind(
-    'failedPrecondition',
+  E_HELD: conflict(
     'A rollback, undo or edit holds the config until its files are corrected, or say what is live. Commit the lines that `keeper plan` prints for it. To publish the files as they are, run `keeper release NAME` first.',
-    { exit: 'conflict' },
   ),
-  E_ROLLING_OUT: kind(
-    'failedPrecondition',
+  E_ROLLING_OUT: conflict(
     'A rollout is in progress: `keeper rollout` shows it. Wait until it ends, or revert it with `keeper undo`.',
-    { exit: 'conflict' },
   ),
-  E_MOVED: kind(
-    'failedPrecondition',
-    'The live configs have changed since you read them: run the plan, edit or undo again.',
-    { exit: 'conflict' },
-  ),
-  E_EDITOR: kind(
-    'failedPrecondition',
+  E_MOVED: conflict('The live configs have changed since you read them: run the plan, edit or undo again.'),
+  E_EDITOR: precondition(
     'Set $VISUAL or $EDITOR to an editor that exits when the file is closed, such as EDITOR="code --wait".',
   ),
-  E_TYPE_CHANGED: kind(
-    'failedPrecondition',
+  E_TYPE_CHANGED: conflict(
     'A value without a schema would change its type: pass --accept-types, or write a schema (`keeper schema init`).',
-    { exit: 'conflict' },
   ),
-  E_NOT_OWNER: kind(
-    'failedPrecondition',
+  E_NOT_OWNER: conflict(
     'Another source owns the prefix: give its name as `--source`, or take the prefix over with `--takeover`.',
-    { exit: 'conflict' },
   ),
   E_TAKEN_OVER: kind(
     'aborted',
     'Another source took the prefix over at the same time: `keeper status` names it. Agree with its owner before you take it over again.',
     { exit: 'conflict' },
   ),
-  E_HISTORY_UNKNOWN: kind(
-    'failedPrecondition',
+  E_HISTORY_UNKNOWN: conflict(
     'Keeper needs the git history to keep an old branch from taking changes back. `keeper apply --takeover` publishes the files without that check.',
-    { exit: 'conflict' },
   ),
-  E_STALE_SOURCE: kind(
-    'failedPrecondition',
+  E_STALE_SOURCE: conflict(
     'The folder lacks a change that its source has published: run `git pull`, or copy the newer files. `keeper apply --takeover` takes that change back.',
-    { exit: 'conflict' },
   ),
-  E_PARKED: kind(
-    'failedPrecondition',
+  E_PARKED: conflict(
     'A guard parked the change set for approval: `keeper pending ID` shows it, `keeper approve ID` publishes it, `keeper reject ID` discards it.',
-    { exit: 'conflict' },
   ),
-  E_PENDING_STALE: kind(
-    'failedPrecondition',
+  E_PENDING_STALE: conflict(
     'The live configs have changed since the change set was parked: apply the folder again and review the new change set.',
-    { exit: 'conflict' },
   ),
-  E_DECLINED: kind(
-    'failedPrecondition',
-    'This exact change set was rejected: change the files, or publish them with `keeper apply`.',
-    { exit: 'conflict' },
-  ),
-  E_SWITCHED_OFF: kind('failedPrecondition', 'The message says who disabled the feature, and how to enable it.', {
-    exit: 'conflict',
-  }),
+  E_DECLINED: conflict('This exact change set was rejected: change the files, or publish them with `keeper apply`.'),
+  E_SWITCHED_OFF: conflict('The message says who disabled the feature, and how to enable it.'),
   E_PERMISSION: kind(
     'permissionDenied',
     'Check the name in the message. If it is right, ask an administrator for that permission in the access file. If there is no access file yet, run `keeper access init` on a keeper’s host.',
@@ -143,7 +120,7 @@ export const errorKinds = {
   E_INVALID_CONFIG: kind('invalidArgument', 'Correct the errors reported for the files; nothing was changed.', {
     exit: 'invalidConfig',
   }),
-  E_STALE: kind('failedPrecondition', 'Run the command again without --check, and commit the file that it writes.'),
+  E_STALE: precondition('Run the command again without --check, and commit the file that it writes.'),
   E_COMPILE_TIMEOUT: kind(
     'deadlineExceeded',
     'A schema or file takes too long to compile: look for a regular expression with catastrophic backtracking.',
@@ -152,8 +129,7 @@ export const errorKinds = {
   E_REJECTED: kind('failedPrecondition', 'A process rejected the value: `keeper ledger NAME` shows the reason.', {
     exit: 'rejected',
   }),
-  E_STRATEGY: kind(
-    'failedPrecondition',
+  E_STRATEGY: precondition(
     'Correct the strategy: it must synchronously return a subset of the instances that it is given.',
   ),
   E_TIMEOUT: kind(
@@ -168,61 +144,44 @@ export const errorKinds = {
   E_TOO_MANY: kind('resourceExhausted', 'A limit on count or concurrency was reached: wait and retry.', {
     retry: true,
   }),
-  E_STORE_EPOCH: kind(
-    'failedPrecondition',
+  E_STORE_EPOCH: precondition(
     'The cluster was restored from a snapshot: read everything again, then watch from the new revision.',
   ),
   E_COMPACTED: kind('outOfRange', 'The revision was compacted: start from the newest revision.'),
   E_FUTURE_REVISION: kind('outOfRange', 'The revision does not exist yet: check the number.'),
   E_LEASE_NOT_FOUND: kind('notFound', 'The lease expired or never existed: grant a new one.'),
   E_LEASE_EXISTS: kind('alreadyExists', 'Choose another lease id, or let the keeper choose.'),
-  E_SLOT_LOST: kind(
-    'failedPrecondition',
-    'Another process may hold the slot: stop the work, and let `start` begin it again.',
-    { exit: 'conflict' },
-  ),
-  E_LOCK_LOST: kind(
-    'failedPrecondition',
-    'Another process may hold the lock: stop the work, and acquire the lock again.',
-    { exit: 'conflict' },
-  ),
+  E_SLOT_LOST: conflict('Another process may hold the slot: stop the work, and let `start` begin it again.'),
+  E_LOCK_LOST: conflict('Another process may hold the lock: stop the work, and acquire the lock again.'),
   E_DUPLICATE_KEY: kind('invalidArgument', 'Write each key at most once in a transaction.', { exit: 'usage' }),
   E_NO_SPACE: kind(
     'resourceExhausted',
     'The disk or the store is full. Free disk space, or remove keys with `keeper kv remove`: the hourly compaction then frees their space.',
     { retry: true },
   ),
-  E_REQUEST_FORGOTTEN: kind(
-    'failedPrecondition',
+  E_REQUEST_FORGOTTEN: precondition(
     'The request is too old to deduplicate and was not executed again: read the current state, then send a new request.',
   ),
   E_UNSUPPORTED: kind('unimplemented', 'Upgrade the keeper, unless the message names another step.'),
   // secrets
-  E_SECRET_KEY: kind(
-    'failedPrecondition',
+  E_SECRET_KEY: precondition(
     'Start every keeper with the same --secret-key-file FILE (mode 600) or KEEPER_SECRET_KEY; `keeper secret keygen FILE` creates a key.',
   ),
-  E_SETTINGS_DIFFER: kind(
-    'failedPrecondition',
+  E_SETTINGS_DIFFER: conflict(
     'Start every keeper with the same options: `keeper status` lists them. Until then, publish through a keeper that has the options of the majority.',
-    { exit: 'conflict' },
   ),
   E_SECRET_UNKNOWN: kind(
     'failedPrecondition',
     'Check the name with `keeper secret list`, or create the secret with `keeper secret put NAME`. `keeper undo NAME` brings a removed one back.',
     { retry: true },
   ),
-  E_SECRET_IN_USE: kind(
-    'failedPrecondition',
-    'Remove ${secret:NAME} from the configs named in the message, then remove the secret.',
-    { exit: 'conflict' },
-  ),
+  E_SECRET_IN_USE: conflict('Remove ${secret:NAME} from the configs named in the message, then remove the secret.'),
   // wire
   E_FRAME_GARBAGE: kind(
     'invalidArgument',
     'The bytes are not a valid frame of this protocol: check the client and its version.',
   ),
-  E_FRAME_ORDER: kind('failedPrecondition', 'Send hello as the first frame, and only once.'),
+  E_FRAME_ORDER: precondition('Send hello as the first frame, and only once.'),
   E_SESSION_UNKNOWN: kind('notFound', 'The session has ended: send hello without a session id to get a new session.'),
   E_FENCED: kind('aborted', 'A newer stream of the same session took over: close this stream.'),
   E_BAD_NAME: kind(
@@ -231,30 +190,23 @@ export const errorKinds = {
     { exit: 'usage' },
   ),
   // cluster
-  E_UNAVAILABLE: kind(
-    'unavailable',
+  E_UNAVAILABLE: unavailable(
     'The keeper is starting, stopping, sick or without a leader: retry in a moment, or at another keeper. If this persists, see `keeper status`: a majority of the keepers must run.',
-    { retry: true },
   ),
-  E_NOT_LEADER: kind('unavailable', 'Another member is the leader: the message names it.', { retry: true }),
-  E_PROPOSAL_DROPPED: kind('unavailable', 'Leadership changed before the entry was accepted: retry.', { retry: true }),
-  E_UNCERTAIN: kind(
-    'unavailable',
+  E_NOT_LEADER: unavailable('Another member is the leader: the message names it.'),
+  E_PROPOSAL_DROPPED: unavailable('Leadership changed before the entry was accepted: retry.'),
+  E_UNCERTAIN: unavailable(
     'The outcome is unknown: check the result before you retry, or retry with the same request id.',
-    { retry: true },
   ),
   E_INTERRUPTED: kind('cancelled', 'A signal stopped the command: run it again to finish its work.'),
-  E_STOPPED: kind('unavailable', 'This keeper is shutting down: use another endpoint.', { retry: true }),
-  E_MEMBER_UNKNOWN: kind(
-    'failedPrecondition',
+  E_STOPPED: unavailable('This keeper is shutting down: use another endpoint.'),
+  E_MEMBER_UNKNOWN: precondition(
     'The keeper is not a member of this cluster: add it with `keeper member add NAME=HOST:PORT`, or check --join and --initial-cluster.',
   ),
-  E_MEMBER_DUPLICATE: kind(
-    'failedPrecondition',
+  E_MEMBER_DUPLICATE: precondition(
     'Two processes claim to be the same member: give one of them another --name, or stop it.',
   ),
-  E_CLUSTER_FOREIGN: kind(
-    'failedPrecondition',
+  E_CLUSTER_FOREIGN: precondition(
     'The other keeper belongs to another cluster: check the peer addresses and --data-dir.',
   ),
   E_WRONG_SITE: kind(
@@ -262,8 +214,7 @@ export const errorKinds = {
     'Correct the site’s endpoints, clusterId or token in keeper-sites.yaml. Each keeper cluster has one name. A restore gives it a new clusterId, and the snapshot’s tokens.',
     { exit: 'usage' },
   ),
-  E_MEMBER_REMOVED: kind(
-    'failedPrecondition',
+  E_MEMBER_REMOVED: precondition(
     'This keeper was removed, and its data folder cannot be reused. To rejoin, add it again and start it with an empty folder and --join.',
   ),
   E_MEMBER_EXISTS: kind(
@@ -294,44 +245,29 @@ export const errorKinds = {
     'dataLoss',
     'The end of the log is missing: this member must recover from a quorum. If it is the only voter, put the missing files back, or restore a copy of the folder.',
   ),
-  E_DATA_VERSION: kind('failedPrecondition', 'The data folder was written by a newer keeper: run that version.'),
-  E_DATA_FOREIGN: kind(
-    'failedPrecondition',
-    'The data folder belongs to another member or cluster: check --name and --data-dir.',
-  ),
-  E_DATA_EXISTS: kind(
-    'failedPrecondition',
+  E_DATA_VERSION: precondition('The data folder was written by a newer keeper: run that version.'),
+  E_DATA_FOREIGN: precondition('The data folder belongs to another member or cluster: check --name and --data-dir.'),
+  E_DATA_EXISTS: precondition(
     'The file or folder exists and is not overwritten: choose another name, or move it away.',
   ),
-  E_TREE_EXISTS: kind(
-    'failedPrecondition',
+  E_TREE_EXISTS: conflict(
     'An import does not overwrite ZooKeeper nodes: stop the clients that use them in Keeper. Give `--replace` to migrate, or `--force` to rehearse again.',
-    { exit: 'conflict' },
   ),
-  E_TREE_WRITTEN: kind(
-    'failedPrecondition',
+  E_TREE_WRITTEN: conflict(
     'Clients wrote these nodes on Keeper: keep them with `--exclude PATH` or a free `--prefix`, or discard them with `--force`. `--dry-run` lists all.',
-    { exit: 'conflict' },
   ),
-  E_TREE_MOVED: kind(
-    'failedPrecondition',
+  E_TREE_MOVED: conflict(
     'These ZooKeeper nodes were migrated, so Keeper has the live data: check the path. A further ensemble needs `--prefix /NAME`. `--replace --force` discards the live data.',
-    { exit: 'conflict' },
   ),
-  E_TREE_IN_USE: kind(
-    'failedPrecondition',
+  E_TREE_IN_USE: conflict(
     'Clients still use the ZooKeeper nodes to migrate: stop or disconnect them, and run the command again.',
-    { exit: 'conflict' },
   ),
-  E_TREE_CLOSED: kind(
-    'failedPrecondition',
+  E_TREE_CLOSED: conflict(
     'These ZooKeeper nodes are closed for a migration: `keeper status` shows how to finish or abort it.',
-    { exit: 'conflict' },
   ),
   E_BAD_SNAPSHOT: kind('dataLoss', 'The file is damaged or is not a snapshot: fetch it again, or use an older one.'),
-  E_DATA_LOCKED: kind('failedPrecondition', 'Another process uses the data folder: stop it first.'),
-  E_INSTALL: kind(
-    'failedPrecondition',
+  E_DATA_LOCKED: precondition('Another process uses the data folder: stop it first.'),
+  E_INSTALL: precondition(
     'Remove the cause that the message names, and run install.sh again. See docs/reference/hosts.md.',
   ),
   E_HALTED: kind('internal', 'The member stopped at a log entry that it cannot apply: upgrade it.'),
@@ -343,22 +279,19 @@ export const errorKinds = {
       exit: 'usage',
     },
   ),
-  E_ADDRESS_IN_USE: kind('failedPrecondition', 'The port is taken: stop the other process or choose another port.'),
+  E_ADDRESS_IN_USE: precondition('The port is taken: stop the other process or choose another port.'),
   E_TLS: kind(
     'unauthenticated',
     'Both sides must use TLS, or neither, and each must trust the other’s CA: check --cacert, --cert and --key here, and the certificate and CA files on the other side.',
   ),
   // programs without the SDK
-  E_RENDER_TARGET: kind(
-    'failedPrecondition',
+  E_RENDER_TARGET: precondition(
     'Create the folder of the --render file and make it writable for this user, or render to another path.',
   ),
-  E_HOST_SILENT: kind('failedPrecondition', 'See `keeper host list`, and start the agent of that host.'),
-  E_CHILD: kind('failedPrecondition', 'Check the command after `--`: its path and its permissions.'),
-  E_CONNECTION: kind(
-    'unavailable',
+  E_HOST_SILENT: precondition('See `keeper host list`, and start the agent of that host.'),
+  E_CHILD: precondition('Check the command after `--`: its path and its permissions.'),
+  E_CONNECTION: unavailable(
     'Nothing answers at that address: check the address (--endpoints for keepers), and that the server is running.',
-    { retry: true },
   ),
   E_INTERNAL: kind('internal', 'This is a bug in Keeper: please report it with the log.'),
 } as const satisfies Record<string, ErrorKind>

@@ -19,7 +19,7 @@ import { zookeeperLimits } from './limits/zookeeper.js'
  * count. A limit with a trailing comment is printed in docs/reference/limits.md, so write that comment for users.
  */
 export const limits = {
-  // V8 then builds a hash table. Hundreds of hidden classes, one for each name, would slow the start of every command.
+  // Without a prototype, V8 builds a hash table. Hundreds of hidden classes, one for each name, would slow the start of every command.
   __proto__: null as never,
   ...accessLimits,
   ...fileLimits,

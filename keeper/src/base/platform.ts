@@ -3,6 +3,7 @@
 import { fsync, readFileSync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
+import { attempt } from './attempt.js'
 
 export interface OperatingSystem {
   readonly hasProc: boolean
@@ -53,9 +54,5 @@ export const withSlashes = (path: string, on: OperatingSystem = platform): strin
 
 /** The text of a file below /proc; undefined if the system has no such file. */
 export function readProc(path: string, on: OperatingSystem = platform): string | undefined {
-  try {
-    return on.hasProc ? readFileSync(`/proc/${path}`, 'utf8') : undefined
-  } catch {
-    return undefined
-  }
+  return on.hasProc ? attempt(() => readFileSync(`/proc/${path}`, 'utf8')) : undefined
 }

@@ -1,4 +1,4 @@
-/** Reads what a user has named, up to a limit. A size says nothing about a pipe or a device, so it counts the bytes. */
+/** Reads a user's input file, up to a limit. It counts the bytes while it reads, because a pipe or a device reports no size. */
 
 import { createReadStream } from 'node:fs'
 import type { Readable } from 'node:stream'

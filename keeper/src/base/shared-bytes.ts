@@ -16,7 +16,7 @@ export function shared(bytes: Uint8Array): Uint8Array {
   return copy
 }
 
-/** The same bytes for keeping. A small Buffer is a view, which pins Node's whole pool or all of a socket's read. */
+/** Returns the bytes in a form that is cheap to keep. A small Buffer is a view, which pins Node's whole pool or all of a socket's read. */
 export const unpooled = <Bytes extends Uint8Array>(bytes: Bytes): Bytes | Buffer =>
   2 * bytes.length >= bytes.buffer.byteLength ? bytes : Buffer.from(new Uint8Array(bytes).buffer)
 

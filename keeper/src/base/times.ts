@@ -21,8 +21,8 @@ export function parseTime(what: string, given: string, nowMs: number, fromMs?: n
 }
 
 /**
- * Reads the two ends of a time, which both belong to it. An absent one is 0 or Infinity. Throws E_INVALID_ARGUMENT,
- * naming `prefix` plus the option.
+ * Parses a time range, whose ends are both inclusive. An absent end is 0 or Infinity. Throws E_INVALID_ARGUMENT, naming `prefix` plus
+ * the option.
  */
 export function parseTimeRange(
   { since, until }: { readonly since?: string | undefined; readonly until?: string | undefined },

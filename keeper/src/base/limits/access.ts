@@ -6,11 +6,11 @@ export const accessLimits = {
   tokenTtlMsMax: 3_650 * 86_400_000, // longest lifetime of a token
   initTokenTtlMs: 86_400_000, // time for which the token of `keeper access init` is valid
   tokenWarnMs: 14 * 86_400_000, // time before its end from which a token in use is a problem; at most a third of its life
-  /** The same time for a token with a very short life. */
+  /** The minimum of that warning time, for a token with a very short life. */
   tokenWarnMsMin: 600_000,
   tokenInUseMs: 300_000, // time for which a client without a session must keep using a token before its end is a problem
   tokenUseGapMs: 90_000, // time without a request after which such a client no longer counts
-  /** The requests that such a client must have made. */
+  /** Requests that a client without a session must make before its token counts as in use. */
   tokenUsesMin: 3,
   endedTokenKeptMs: 30 * 86_400_000, // time for which a token is still listed after it ended
   wrongTokensPerSecond: 20, // wrong tokens a second from one address; valid ones always pass

@@ -36,7 +36,7 @@ export const clientLimits = {
   admissionTickMs: 25,
   admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
   admissionBatchMin: 64,
-  /** The batch while connections wait for their handshake. It only shows that admission works. */
+  /** The batch size while connections wait for their handshake. It is just large enough to confirm that admission still works. */
   admissionBacklogBatch: 8,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
   /** Longest time for which hellos wait while connections are accepted from the kernel's backlog. */
@@ -55,7 +55,7 @@ export const clientLimits = {
   /** The window grows with the duration of the reconnect storm, up to this limit. */
   reconnectStormMsMax: 15_000,
   expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session is kept while many sessions reconnect
-  /** Renewals are collected for the first time. Routine ones of sessions are sent no more often than the second. */
+  /** Renewals are batched for this time. Routine renewals of sessions may wait up to `renewBatchMsMax`. */
   renewBatchMs: 100,
   renewBatchMsMax: 1_000,
   ledgerCoalesceMs: 20,
@@ -175,9 +175,9 @@ export const clientLimits = {
   unknownMax: 100_000, // instances of all roles that are kept after their sessions expired
   /** Interval between checks of those instances. */
   silentCheckMs: 1_000,
-  /** It outlasts the snapshot's sessions by two checks of the unknown instances, and is below `hiddenWaitMsMax`. */
+  /** Must exceed the life of the snapshot's sessions by two checks of the unknown instances, and stay below `hiddenWaitMsMax`. */
   restoredListsMs: 17_000, // time after a restore for which the keepers withhold the lists of discovery
-  /** It is twice the SDKs' longest reconnect delay, and below the 10 s for which `discover` waits. */
+  /** Twice the SDKs' longest reconnect delay. Must stay below the 10 s for which `discover` waits. */
   restoredFirstListMs: 8_000, // the same for a process that asks for a list for the first time
   /** Time after the welcome in which a process renews its subscriptions to roles. */
   followsRenewedMs: 2_000,
@@ -215,7 +215,7 @@ export const clientLimits = {
   staleRevisionsMax: 32,
   /** Commits that a client lists, so that the keeper finds earlier publishes among them without asking. */
   checkoutCommitsMax: 1_000,
-  /** Commits that are stored with a publish. Older ancestors are told from later commits by their time. */
+  /** Commits that are stored with a publish. For older commits, the commit time decides whether they are ancestors. */
   originCommitsMax: 10,
   /** Files of an earlier publish, and pieces of each, that a client looks for in its git history. */
   lostEditsMax: 8,
@@ -295,7 +295,7 @@ export const clientLimits = {
   spreadMsMax: 3_600_000, // longest `--spread`
   waitSteadyMs: 2_000, // time for which a process under an agent must stay up, after its start or a change, before `--wait` counts it
   waitRecoveryMs: 20_000, // time that `--wait` gives a running, unhealthy process to recover with a change
-  /** `--wait` reads health after a record has changed, and this often otherwise. It rests longer with many processes. */
+  /** `--wait` reads health after a record has changed, and this often otherwise. Many processes make the interval longer. */
   waitHealthMs: 250,
   waitRestPerProcessMs: 0.1,
   /** The time that a wait gives the pushes of a change, before it asks which of them are still open. */

@@ -10,7 +10,10 @@ export const fileLimits = {
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
   planFileBytesMax: 400 * 1024 * 1024, // a saved plan, which has its directory in base64
   treeFilesMax: 50_000, // files of a config directory
-  /** A directory is sent in parts of about this many files. A file of this size is a part, and a smaller directory goes whole. */
+  /**
+   * A directory is sent in parts of about this many files. A file of `treePartBytes` is a part of its own, and a directory below that
+   * size is sent whole.
+   */
   treePartFiles: 16,
   treePartBytes: 16 * 1024,
   treePartsBytes: 64 * 1024 * 1024, // files that a keeper remembers, so that `apply` and `plan` need not send them again
@@ -25,7 +28,7 @@ export const fileLimits = {
   spellingHeapMegabytes: 2_048, // a thread that rewrites a file
   renderCheckBytesMax: 32 * 1024, // a value whose rendered file `keeper plan` and `apply` check; `keeper check` has no limit
   renderChecksMax: 500, // such values in one change
-  /** How long such checks run before other work. */
+  /** How long render checks run before they yield to other work. */
   renderCheckSliceMs: 10,
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit
   yamlAliasedBytesMax: 128 * 1024 * 1024, // text that the aliases of a YAML file repeat
@@ -80,7 +83,7 @@ export const fileLimits = {
   /** A further SIGTERM or SIGINT within this time counts as a wrapper's copy of the first. */
   signalRepeatMs: 500,
   childFinalStateMs: 500,
-  /** Between two reports of progress while `keeper exec` waits for the end of its program. */
+  /** Interval between progress reports while `keeper exec` waits for its program to end. */
   childProgressMs: 50,
   // imports
   importPlainMax: 200_000, // plain values of one folder that an import writes

@@ -12,16 +12,16 @@ export const healthLimits = {
   handOverRestMs: 60_000, // time after a hand-over in which a leader that is only a little slow stays
   slowKeeperStayMs: 30_000, // time for which a process may stay at a slow keeper that it has joined all the same
   slotTakeUpMs: 5_000, // time after which the leader stops renewing the session of a standby that has not taken up its slot
-  /** The interval at which a keeper in doubt exchanges vitals with the others, and tests its disk. */
+  /** While a keeper suspects a fault, it exchanges health measurements (vitals) with the others and tests its disk at this interval. */
   vitalsMs: 500,
-  /** After so many tests of its disk, a keeper drops the segments of the log that they have filled. */
+  /** After this many disk tests, a keeper deletes the log segments that the tests have filled. */
   probesPerTruncation: 1_000,
   vitalsTimeoutMs: 1_000,
-  /** Older vitals, and older measurements of a disk, say nothing. */
+  /** Vitals and disk measurements older than this are ignored. */
   vitalsFreshMs: 1_500,
   /** A member whose leader takes this long to answer counts as leaderless. */
   leaderSilenceMs: 400,
-  /** A keeper is starved if it has waited for a CPU for this share of the time, in so many windows in a row. */
+  /** A keeper is starved if it has waited for a CPU for this share of the time, in `starvedWindowsMin` consecutive windows. */
   starvedShare: 0.5,
   starvedWindowsMin: 3,
   loadWindowMs: 1_000,

@@ -24,7 +24,10 @@ export const problemLimits = {
   backupMaxAgeMs: 93_600_000, // age of the last backup that is a problem for closed keepers without --backup-max-age
   backupMaxAgeMsMin: 1_000, // least --backup-max-age
   backupRecordMs: 2_000, // time that a save waits for the cluster to record it
-  /** A client that sends no confirmation has this time after the last piece of a snapshot to break off. */
+  /**
+   * For a client that sends no confirmation, a backup counts as complete if the client does not cancel within this time after the last
+   * piece.
+   */
   backupSettleMs: 500,
   /** The time from the first of three failed health probes to the last. */
   probeFailuresMs: 10_000,

@@ -24,10 +24,13 @@ export const rolloutLimits = {
   watchesListedMax: 100, // open verdicts that `keeper rollout` lists
   actionWatchMaxMs: 86_400_000, // time beyond its watch after which an unfinished restart or drain is `inconclusive`
   verdictsKeptMax: 2_000, // verdicts kept
-  /** The leader looks less often at a watch of many processes, and at a verdict that is not good. */
+  /**
+   * The longest interval between the leader's checks of a watch. It applies to watches of many processes, and to a verdict that is not
+   * good.
+   */
   watchCheckMaxMs: 3_000,
   watchCheckPerExceptionMs: 2,
-  /** The work of one such look: each watch counts as `watchWork`, and each process that is not plainly well as 1. */
+  /** The work limit of one such check. Each watch costs `watchWork`, plus 1 for each row of processes that it must judge. */
   watchWorkMax: 5_000,
   watchWork: 50,
   verdictRerunMs: 900_000, // time after a change in which the same files or secret count as its rerun

@@ -20,12 +20,15 @@ export const runtimeLimits = {
   /** Exponential backoff before a failed controller runs again. */
   controllerRetryFirstMs: 100,
   controllerRetryMsMax: 2_000,
-  /** Between two samples of the event loop, in use and at rest. It is in use for a while after it worked for that share. */
+  /**
+   * Sampling intervals of the event loop, while in use and at rest. The loop is in use for `loopInUseMs` after it was busy for
+   * `loopInUseShare` of the time.
+   */
   loopSampleMs: 50,
   loopRestSampleMs: 500,
   loopInUseMs: 5_000,
   loopInUseShare: 0.1,
-  /** Time for which a new leader opens controllers before other work has its turn. */
+  /** How long a new leader opens controllers before it yields to other work. */
   controllerOpeningMs: 1,
   /** Failures in a row after which the log and `keeper status` name a controller. */
   controllerFailuresShown: 3,

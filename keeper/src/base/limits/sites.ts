@@ -19,6 +19,6 @@ export const siteLimits = {
   waveResumeMs: 86_400_000, // time beyond `watch` in which a second run still takes an unfinished change back
   /** `keeper console` asks this often which keeper of a site should get its requests. */
   siteUpstreamMs: 10_000,
-  /** Its first view waits this long for newer data, and then shows what it has. */
+  /** The console's first view waits this long for newer data, and then shows what it has. */
   siteRefreshMs: 500,
 } as const

@@ -6,6 +6,7 @@
 import { createHash, X509Certificate } from 'node:crypto'
 import type { TlsFiles } from '@keeper/proto'
 import { readCredentialFile } from '@keeper/proto/wire'
+import { attempt } from '../../base/attempt.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { tokenHash } from '../../model/records/access.js'
@@ -15,13 +16,8 @@ import type { Site } from './file.js'
 import type { Acceptance, TokenMemory } from './token-memory.js'
 
 /** A CA counts by its key, which `keeper init renew --ca` keeps. A block that is no certificate counts by its text. */
-function keyOf(block: string): string | Buffer {
-  try {
-    return new X509Certificate(block).publicKey.export({ type: 'spki', format: 'der' })
-  } catch {
-    return block
-  }
-}
+const keyOf = (block: string): string | Buffer =>
+  attempt(() => new X509Certificate(block).publicKey.export({ type: 'spki', format: 'der' })) ?? block
 
 /** The ways in which a server can prove its name under these settings: one for each CA. */
 function proofsOf(tls: TlsFiles | undefined): string[] {
