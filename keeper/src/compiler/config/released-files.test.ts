@@ -32,10 +32,14 @@ test.each([
   expect(diagnosticsOf({ 'push/a.ini': text })).toEqual([expect.stringMatching(message)])
 })
 
-test.each(['roles/README.md', 'access.md', 'access.example.yaml'])('_keeper/%s is ignored, and noted', (path) => {
+test.each([
+  ['roles/README.md', []],
+  ['access.md', []],
+  ['access.example.yaml', [{ rule: 'name/ignored', severity: 'note' }]],
+])('_keeper/%s is ignored, with a note unless it is a document', (path, notes) => {
   const { configs, diagnostics } = compiled({ [`_keeper/${path}`]: 'owner: ops', 'push/a.yaml': '{}' })
   expect(configs.map(({ name }) => name)).toEqual(['push/a'])
-  expect(diagnostics).toMatchObject([{ rule: 'name/ignored', severity: 'note' }])
+  expect(diagnostics).toMatchObject(notes)
 })
 
 test.each([

@@ -9,7 +9,7 @@ import { explainValue } from '../refs/explain.js'
 import { compiled, diagnosticsOf, effective } from '../testing/effective.js'
 import { tree } from '../testing/tree.js'
 import type { SourceTree } from '../types.js'
-import { ignoredNote } from './group.js'
+import { ignoredRule } from './group.js'
 import { NamedFormats } from './named-formats.js'
 import { watchTree } from './watcher.js'
 
@@ -87,7 +87,8 @@ test.each([
 
 test('a file that an older command line left out is an error, so that its values stay', () => {
   const { files } = tree(settings({ '*.conf': 'text' }))
-  const isOk = (path: string) => compileTree({ files, problems: [ignoredNote(path, 'unknown')] }).ok
+  const note = { severity: 'note', rule: ignoredRule, message: 'no config: unknown' } as const
+  const isOk = (file: string) => compileTree({ files, problems: [{ ...note, file }] }).ok
   expect(['push/a.conf', '_keeper/roles/push/room@site=bj.yaml'].map(isOk)).toEqual([false, false])
   expect(['push/README.md', 'push/.a.conf'].map(isOk)).toEqual([true, true])
 })
