@@ -36,7 +36,5 @@ export function ledgerStatusOf(
   return entry.lacking && (entry.dueUnixMs ?? 0) > 0 ? 'waiting' : 'not yet'
 }
 
-const rank = new Map(statuses.map((status, at) => [status, at]))
-
 export const worse = (a: LedgerStatus, b: LedgerStatus): LedgerStatus =>
-  (rank.get(a) ?? 0) <= (rank.get(b) ?? 0) ? a : b
+  statuses.indexOf(a) <= statuses.indexOf(b) ? a : b

@@ -88,7 +88,7 @@ async function loadFile<Content>(
     const text = await readFile(file, 'utf8')
     return decode(isSealed(text) ? openText(text, key) : text)
   } catch (error) {
-    if (isMissing(error)) return undefined
+    if (codeOf(error) === 'ENOENT') return undefined
     log.warn({ file, error }, `keeper: ignoring the last-good file ${file}: ${messageOf(error)}`)
     return undefined
   }
@@ -142,8 +142,6 @@ async function sync(handle: FileHandle): Promise<void> {
 }
 
 const syncRefused: ReadonlySet<unknown> = new Set(['ERR_ACCESS_DENIED', 'EINVAL', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'])
-
-const isMissing = (error: unknown) => codeOf(error) === 'ENOENT'
 
 /**
  * The last-good file: a header line with the checksum of the rest, then one JSON document. Values are stored in it as

@@ -2,11 +2,13 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { isRoleLine, readLines } from '../../model/bridge.js'
+import { isJustRestored, listsWithheld } from '../../model/restored.js'
 import { isValidPath } from '../../model/zookeeper-paths.js'
 import { permits } from '../../store/tree/acl.js'
+import { isWithin } from '../../store/tree/tree.js'
 import { Code, EventType, Permission, type TreeReader, type Znode } from '../../store/tree/types.js'
 import type { StoreReader } from '../../store/types.js'
-import { expectListed } from './bridge/withheld.js'
 import type { Credentials } from './credentials.js'
 import { Watch, type Watcher, type ZnodeWatches } from './watches.js'
 import { eventFrame, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
@@ -207,4 +209,14 @@ function setWatches(from: JuteReader, context: ReadContext, lists: readonly Watc
     else if (!watches.add(watcher, path, list.kind)) code = Code.badArguments
   }
   return code
+}
+
+/**
+ * Just after a restore, the children of a role's node are those of the snapshot, and no client may read or watch them. Throws E_UNAVAILABLE for such a node.
+ * That closes the connection, because clients keep their caches through a lost connection, and read again on the next one.
+ */
+function expectListed(store: StoreReader, path: string, { isRecursive = false } = {}): void {
+  if (!isJustRestored(store)) return
+  const isOfList = (parent: string): boolean => isWithin(path, parent) || (isRecursive && isWithin(parent, path))
+  if (readLines(store).some((line) => isRoleLine(line) && isOfList(line.to))) throw listsWithheld()
 }

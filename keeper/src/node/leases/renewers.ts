@@ -38,7 +38,7 @@ export class Renewers {
     for (const member of this.#alive) {
       if (this.#isAlive(member)) continue
       this.#alive.delete(member)
-      for (const keyspace of ['user', 'system'] as const)
+      for (const keyspace of keyspaces)
         for (const [lease, by] of this.#by[keyspace]) if (by === member) yield [keyspace, lease]
     }
   }

@@ -3,6 +3,7 @@ import { limits } from '../../base/limits.js'
 import { MemoryStorage } from '../../raft/memory-storage.js'
 import { RawNode } from '../../raft/raw-node.js'
 import type { ConfState } from '../../raft/types.js'
+import { emptyConfState } from '../../storage/state-records.js'
 import type { MemberDisk, Recovered } from '../../storage/types.js'
 import { createStore } from '../../store/store.js'
 import { newestRecords } from '../../store/tables.js'
@@ -64,13 +65,7 @@ const isAlone = ({ voters, votersOutgoing }: ConfState, id: number): boolean =>
 function initialConfState({ flush, identity }: Recovered, { voters }: MemberOptions): ConfState {
   // Before the first flush the disk has no configuration, so use the founding voters.
   if (flush.confState.voters.length > 0) return flush.confState
-  return {
-    voters: voters ?? [identity.memberId],
-    learners: [],
-    votersOutgoing: [],
-    learnersNext: [],
-    autoLeave: false,
-  }
+  return { ...emptyConfState, voters: voters ?? [identity.memberId] }
 }
 
 function unrecoverableError({ reason, notes, identity }: Recovered): KeeperError {

@@ -10,7 +10,7 @@ import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
 import { MemberHealth } from '../health/health.js'
 import { agesTopic, delayedTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
-import { type Lessor, newLessor } from '../leases/lessor.js'
+import { newLessor } from '../leases/lessor.js'
 import { Renewals } from '../leases/renewals.js'
 import { EarlyElection } from '../membership/early-election.js'
 import { Leadership } from '../membership/leadership.js'
@@ -46,33 +46,9 @@ export interface PartsHost {
 }
 
 /** The components of a running member. `assemble` wires them together. */
-export interface MemberParts {
-  readonly state: StatePort
-  readonly flusher: Flusher
-  readonly writePath: WritePath
-  readonly reads: ReadRounds
-  readonly leadership: Leadership
-  readonly shutdown: Shutdown
-  readonly lessor: Lessor
-  readonly leaseAges: LeaseAges
-  readonly renewals: Renewals
-  readonly compactor: Compactor
-  readonly spaceQuota: SpaceQuota
-  readonly peerRequests: PeerRequests
-  readonly earlyElection: EarlyElection
-  readonly recovery: Recovery
-  readonly membership: Membership
-  readonly peers: Peers
-  readonly loop: ReadyLoop
-  readonly health: MemberHealth
-}
+export type MemberParts = Readonly<ReturnType<typeof assemble>>
 
-export function assemble(
-  options: MemberOptions,
-  settings: FilledOptions,
-  engine: Engine,
-  host: PartsHost,
-): MemberParts {
+export function assemble(options: MemberOptions, settings: FilledOptions, engine: Engine, host: PartsHost) {
   const { disk, clock, random, transport } = options
   const { raw, log, store, confState } = engine
   const { logger, fault, closed, halted } = host

@@ -1,4 +1,5 @@
 import { KeeperError } from '../../base/errors.js'
+import { getOrInsert } from '../../base/maps.js'
 import { wasRemoved } from '../../model/records.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { MemberId, Message, Snapshot } from '../../raft/types.js'
@@ -76,17 +77,13 @@ export class Peers implements PeerReceiver {
   }
 
   sendRaft(messages: readonly Message[]): void {
+    const { raw, recovery, state } = this.#parts
     const batches = new Map<MemberId, PeerMessage[]>()
     for (const message of messages) {
-      const outgoing = this.#filterOutgoing(message)
+      const outgoing = recovery.active ? filterOutgoing(message, raw.commit, recovery.isTargetConfirmed) : message
       if (!outgoing) continue
-      if (outgoing.type === 'MsgSnap') {
-        this.#parts.state.sendSnapshot(outgoing)
-        continue
-      }
-      const batch = batches.get(outgoing.to)
-      if (batch) batch.push({ kind: 'raft', message: outgoing })
-      else batches.set(outgoing.to, [{ kind: 'raft', message: outgoing }])
+      if (outgoing.type === 'MsgSnap') state.sendSnapshot(outgoing)
+      else getOrInsert(batches, outgoing.to, () => []).push({ kind: 'raft', message: outgoing })
     }
     for (const [to, batch] of batches) this.send(to, batch, true)
   }
@@ -172,11 +169,6 @@ export class Peers implements PeerReceiver {
   /** True if `id` was removed. Such a member needs a notice, or it may run forever. */
   #isRemoved(id: MemberId): boolean {
     return !this.#parts.state.takesPart(id) && wasRemoved(this.#parts.store, id)
-  }
-
-  #filterOutgoing(message: Message): Message | undefined {
-    const { raw, recovery } = this.#parts
-    return recovery.active ? filterOutgoing(message, raw.commit, recovery.isTargetConfirmed) : message
   }
 
   /** The current term if this member leads; otherwise undefined. */

@@ -114,19 +114,19 @@ export class StatePort {
     const installs = this.#installs
     const staged = await this.#stage(records)
     if (installs === this.#installs) return staged
-    this.#drop(staged)
+    this.discard(staged)
     return undefined
   }
 
   /** Remembers a snapshot that Raft accepted, until `install`. */
   stage(snapshot: Snapshot, staged: StagedSnapshot): void {
-    this.#drop(this.#staged?.staged)
+    this.discard(this.#staged?.staged)
     this.#staged = { snapshot, staged }
   }
 
-  /** Deletes the staged records of a snapshot that Raft ignored. */
-  discard(staged: StagedSnapshot): void {
-    this.#drop(staged)
+  /** Deletes the staged records of a snapshot that will not be installed. */
+  discard(staged: StagedSnapshot | undefined): void {
+    staged?.discard().catch(this.#parts.fault)
   }
 
   /** Replaces the state and the log with the snapshot that Raft accepted. */
@@ -134,7 +134,8 @@ export class StatePort {
     const { disk, store, log, logger } = this.#parts
     const staged = this.#staged
     this.#staged = undefined
-    if (staged?.snapshot.index !== snapshot.index) throw recordsMissing(snapshot)
+    if (staged?.snapshot.index !== snapshot.index)
+      throw new KeeperError('E_INTERNAL', `snapshot ${snapshot.index} was taken, but its records are not here`)
     await this.#parts.flusher().pause()
     const { index, term, confState } = snapshot
     await disk.installSnapshot({ index, term, confState, staged: staged.staged })
@@ -194,10 +195,6 @@ export class StatePort {
     }
   }
 
-  #drop(staged: StagedSnapshot | undefined): void {
-    staged?.discard().catch(this.#parts.fault)
-  }
-
   async #stream(message: Message): Promise<void> {
     // The receiver would reject a snapshot whose configuration does not include it, so flush again.
     if (!takesPart(message.snapshot?.confState, message.to)) await this.#parts.flusher().flushNow()
@@ -206,9 +203,6 @@ export class StatePort {
     await this.#parts.transport?.sendSnapshot(message.to, { ...message, snapshot }, records)
   }
 }
-
-const recordsMissing = ({ index }: Snapshot) =>
-  new KeeperError('E_INTERNAL', `snapshot ${index} was taken, but its records are not here`)
 
 const votes = ({ voters, votersOutgoing }: ConfState, id: MemberId): boolean =>
   voters.includes(id) || votersOutgoing.includes(id)

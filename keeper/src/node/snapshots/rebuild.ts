@@ -2,6 +2,7 @@ import { KeeperError } from '../../base/errors.js'
 import { DEFAULT_NAMESPACE, recordRange } from '../../model/records.js'
 import { writesAtRestore } from '../../model/restored.js'
 import type { ConfState, Entry } from '../../raft/types.js'
+import { emptyConfState } from '../../storage/state-records.js'
 import type { MemberDisk } from '../../storage/types.js'
 import { encodeBatch } from '../../store/commands/command-codec.js'
 import { createStore } from '../../store/store.js'
@@ -42,7 +43,7 @@ export const mintEpoch = ({ storeEpoch }: { readonly storeEpoch: number }, wallM
  * with E_CORRUPT, E_HALTED (an unknown command) or the disk's error.
  */
 export async function rebuild(disk: MemberDisk, old: OldState, voters: readonly number[]): Promise<StoreReader> {
-  const confState: ConfState = { voters: [...voters].sort((a, b) => a - b), ...noOthers }
+  const confState: ConfState = { ...emptyConfState, voters: [...voters].sort((a, b) => a - b) }
   const { index, term } = old
   const staged = await disk.stageSnapshot(old.records)
   // Index 0 means that the old member never flushed, so all its state is in the entries.
@@ -72,8 +73,6 @@ export async function storeOf(
   for (const entry of entries) apply(store, entry)
   return store
 }
-
-const noOthers = { learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false }
 
 /** An entry that deletes the old cluster's member records, and notes the restore. */
 function restoreEntry(store: StoreReader, index: number, term: number): Entry {

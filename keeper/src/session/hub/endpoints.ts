@@ -35,12 +35,9 @@ export class AddressBook {
   }
 
   #members(): readonly MemberRecord[] {
-    this.#records ??= this.#read()
+    this.#records ??= readRecords(this.#store, DEFAULT_NAMESPACE, 'member')
+      .map(({ record }) => record)
+      .filter((member) => member.wanted !== 'removed')
     return this.#records
-  }
-
-  #read(): readonly MemberRecord[] {
-    const all = readRecords(this.#store, DEFAULT_NAMESPACE, 'member').map(({ record }) => record)
-    return all.filter((member) => member.wanted !== 'removed')
   }
 }

@@ -125,9 +125,7 @@ export class SessionLog {
    * one is stored, or if the process has joined again.
    */
   async writeBareFinalState(namespace: string, identity: ProcessIdentity, endedWallMs: number): Promise<void> {
-    const key = recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance)
-    const kv = this.#get(key)
-    const stored = kv && decodeRecord('lastword', kv.value)
+    const { key, kv, stored } = this.#finalStateOf(namespace, identity)
     if (stored && (stored.identity.incarnation === identity.incarnation || stored.endedWallMs > endedWallMs)) return
     const holder = this.instance(namespace, identity)
     if (holder?.identity.incarnation === identity.incarnation) return
@@ -140,9 +138,8 @@ export class SessionLog {
   }
 
   async writeFinalState(namespace: string, finalState: FinalStateRecord): Promise<void> {
-    const { cluster, role, instance, incarnation } = finalState.identity
-    const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))
-    const stored = kv && decodeRecord('lastword', kv.value)
+    const { incarnation } = finalState.identity
+    const { stored } = this.#finalStateOf(namespace, finalState.identity)
     // The process has left through another member, while this one was cut off.
     if (stored?.why === 'left' && stored.identity.incarnation === incarnation) return
     // If an agent has stored why the process ended, keep that. Add the configs, which only this member knows.
@@ -153,11 +150,14 @@ export class SessionLog {
     await this.#member.propose({ principal: 'system', body: txnBody([], [this.#putFinalState(namespace, state)]) })
   }
 
-  #putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
-    const { cluster, role, instance } = finalState.identity
+  #finalStateOf(namespace: string, { cluster, role, instance }: ProcessIdentity) {
     const key = recordKey(namespace, 'lastword', cluster, role, instance)
     const kv = this.#get(key)
-    const before = kv && decodeRecord('lastword', kv.value)
+    return { key, kv, stored: kv && decodeRecord('lastword', kv.value) }
+  }
+
+  #putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
+    const { key, stored: before } = this.#finalStateOf(namespace, finalState.identity)
     const follows = before && (finalState.inUseSinceWallMs ?? 0) - before.endedWallMs < limits.verdictCrashedMs
     const { inUseSinceWallMs } = follows ? before : finalState
     const record = { ...finalState, inUseSinceWallMs }
@@ -221,8 +221,7 @@ export class SessionLog {
     if (!this.#mayBeNewer(holder, joining)) return
     if (hadSession) throw newerProcessError()
     // A client need not send `hadSession`. Then a stored final state is the evidence.
-    const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
-    if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation)
+    if (this.#finalStateOf(namespace, identity).stored?.identity.incarnation === identity.incarnation)
       throw newerProcessError()
   }
 

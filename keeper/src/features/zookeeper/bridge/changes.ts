@@ -28,7 +28,8 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
   const { platform, registry, configs } = parts
   const { store } = platform.member
   const file = records.find(({ name }) => name === BRIDGE_CONFIG)
-  if (file && !file.removed) requireEffect(namespace)
+  if (file && !file.removed && namespace !== DEFAULT_NAMESPACE)
+    throw invalidArgument(`${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
   if (namespace !== DEFAULT_NAMESPACE || (!file && registry.lines.length === 0)) return []
   const changed = new Map(records.map((record) => [record.name, record]))
   const lines = file ? decodeLines(file, blob) : registry.lines
@@ -52,11 +53,6 @@ export function checkChange(parts: WriterOptions, { namespace, records, blob }: 
     return isNew ? ofInstances(parts, line).map((fault) => `the bridge at ${pathOfLine(line)}: ${fault}`) : []
   })
   return [...warnings, ...removals(registry.lines, lines)]
-}
-
-function requireEffect(namespace: string): void {
-  if (namespace !== DEFAULT_NAMESPACE)
-    throw invalidArgument(`${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
 }
 
 /** Returns the warnings for a new line that mirrors a role's instances, in either direction. */
