@@ -391,7 +391,7 @@ func (l *link) Fenced(err error) {
 	})
 }
 
-// fencedSign handles a companion session that asks for nothing.
+// fencedSign is the handler of the companion session that a fenced process keeps. It requests nothing.
 type fencedSign struct{}
 
 func (fencedSign) Hello(hello *pb.Hello)                { hello.IsCompanion = true }

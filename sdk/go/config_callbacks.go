@@ -180,8 +180,8 @@ func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Co
 	}
 }
 
-// removeListener prevents further calls. A current run goes on, because a callback may remove itself before it works.
-// The listener stays listed until that run ends, so that a newer value or a Close still cancels it.
+// removeListener prevents further calls. A current run continues, because a callback may remove itself before it does
+// its work. The listener stays listed until that run ends, so that a newer value or a Close still cancels it.
 func (c *configs) removeListener(l *listener) {
 	l.removed, l.call, l.completed = true, nil, Snapshot{}
 	if l.cancel == nil {
@@ -300,7 +300,8 @@ func (c *configs) run(l *listener) {
 	})
 }
 
-// retryFirstCall repeats the current run of an OnValue that has applied no value, because the service cannot work without it.
+// retryFirstCall repeats the current run of an OnValue that has applied no value, because the service cannot work
+// without a value.
 func (c *configs) retryFirstCall(l *listener) {
 	failed := l.running
 	c.setTimer(&l.retry, retryDelay(l.retries), func() {

@@ -55,7 +55,7 @@ func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 	c.answer(&pb.SubscribeResult{Refused: welcome.Refused, Absent: welcome.Absent, Current: welcome.Current})
 }
 
-// forgetDropped lets go of the last good values that the store has dropped, because they are of another keeper cluster.
+// forgetDropped forgets the last good values that the store has dropped because they came from another keeper cluster.
 // Values in use stay until a push replaces them.
 func (c *configs) forgetDropped() {
 	c.k.store.Read(func(state *lastgood.State) {

@@ -8,8 +8,8 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// refusedSet is a push that the program has refused on this stream. It is withheld whole, and offered again with a backoff,
-// because a validator may have refused it for an outage.
+// refusedSet is a push that the program has refused on this stream. The whole push is withheld, and is offered again
+// with a backoff, because a validator may have refused it only because of an outage.
 type refusedSet struct {
 	storeEpoch, revision uint64
 	changes              []*change
@@ -27,7 +27,7 @@ func (c *configs) offerLater(set *refusedSet) {
 	set.offers++
 }
 
-// offerAgain reports no further refusal, because the ledger has the first.
+// offerAgain does not report a repeated refusal, because the ledger already has the first one.
 func (c *configs) offerAgain(refused *refusedSet) {
 	changes := slices.DeleteFunc(slices.Clone(refused.changes), func(one *change) bool { return len(one.entry.watchers) == 0 })
 	if len(changes) == 0 || !slices.Contains(c.withheld, refused) {

@@ -15,8 +15,8 @@ type describer interface {
 	Describe(chan<- *prometheus.Desc)
 }
 
-// addEmpty adds the metrics that are registered but have no series, because Gather leaves them out.
-// isComplete is false if a collector has failed. Its metrics must then not pass for empty.
+// addEmpty adds the metrics that are registered but have no series, because Gather leaves them out. isComplete is false
+// if a collector has failed. Its metrics must then not be reported as empty.
 func (all families) addEmpty(gatherer prometheus.Gatherer, before families, isComplete bool) {
 	several, _ := gatherer.(prometheus.Gatherers)
 	for _, one := range several {

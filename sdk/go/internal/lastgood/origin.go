@@ -70,7 +70,7 @@ func (s *Store) Welcomed(welcome *pb.Welcome, endpoint string) {
 	s.Select(welcome.Selectors)
 }
 
-// knownOrigin returns the Origin, or what the file of a release says about it.
+// knownOrigin returns the Origin. For a file without one, it derives the Origin from the other fields.
 func (s *State) knownOrigin() *Origin {
 	if s.Origin != nil {
 		return s.Origin

@@ -13,8 +13,9 @@ import (
 // contention: the runtime never times a queue of goroutines that began without it.
 func WatchMutexes() { swapFraction(0, limits.MutexFractionAtRest) }
 
-// sampleMutexes records every contention while they are few, because one long wait may be all there is. Of many it
-// records a share, because each record costs a traceback. The runtime scales them by the fraction of their time.
+// sampleMutexes records every contention while there are few, because a single long wait may be the only one. With many
+// it records a sample, because each record costs a traceback. The runtime scales each record by the fraction that was
+// set at the time.
 func sampleMutexes(ctx context.Context, length time.Duration) {
 	WatchMutexes()
 	ctx, cancel := context.WithTimeout(ctx, length)
@@ -44,7 +45,7 @@ func contentions() (count int64) {
 	return count
 }
 
-// swapFraction leaves alone a fraction that the program has chosen.
+// swapFraction changes the fraction only if it equals from, so that a fraction that the program has chosen stays.
 func swapFraction(from, to int) (swapped bool) {
 	// A negative argument only reads the fraction.
 	if swapped = runtime.SetMutexProfileFraction(-1) == from; swapped {
