@@ -91,7 +91,7 @@ const linesWith = (pattern: RegExp, files: typeof product): string[] =>
     text.split('\n').flatMap((line, at) => (pattern.test(line) ? [`${path}:${at + 1}`] : [])),
   )
 
-/** `features/kv` of `features/kv/service.ts`; `base` of `base/clock.ts`. */
+/** `features/kv` of `features/kv/feature.ts`; `base` of `base/clock.ts`. */
 const moduleOf = (path: string): string =>
   path
     .split('/')
