@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
+import type { HighMemory } from '../protocol.js'
 import { newState } from '../state/state-file.js'
-import { ProcessWatch } from './process-watch.js'
+import { highMemoryOf, ProcessWatch } from './process-watch.js'
 
 const AGENT_PID = 10
 const nothing = () => undefined
@@ -54,4 +55,14 @@ test.for([
 test('a session of a stranger that is named during a search stops the process', async () => {
   const stranger = { session: 'new', machine: 'h1', pid: 30 }
   expect(await adoptWhileNamed(stranger)).toEqual({ session: 'known', stoppedFor: 'name-taken' })
+})
+
+test('high memory is reported from 85 % on, in steps of 5 %, until it is below 75 %', () => {
+  let reported: HighMemory | undefined
+  const seen = [840, 850, 890, 900, 860, 760, 749, 800].map((usedBytes) => {
+    reported = highMemoryOf(reported, usedBytes, 1_000)
+    return reported?.usedBytes
+  })
+  expect(seen).toEqual([undefined, 850, 850, 900, 900, 760, undefined, undefined])
+  expect(highMemoryOf(undefined, 1e12, undefined)).toBeUndefined()
 })

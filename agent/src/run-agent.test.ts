@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { allowedUser } from '../permissions/allow-list.js'
-import { withDefaultUser } from '../run-agent.js'
+import { allowedUser } from './permissions/allow-list.js'
+import { withDefaultUser } from './run-agent.js'
 
 let dataDir: string
 beforeEach(async () => {
