@@ -98,16 +98,8 @@ async function diff(context: RequestContext<'diff'>): Promise<Details['diff']> {
   const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
   const fromRevision = wholeNumber(query, 'from') || (revisions.find((revision) => revision < toRevision) ?? 0)
   if (fromRevision === 0) return { fromRevision, outcomes: [] }
-  const {
-    outcomes,
-    outcomesTotal,
-    diff: beside,
-  } = await client.call('changes', 'Diff', {
-    name: query.name,
-    fromRevision,
-    toRevision,
-    orOld: true,
-  })
+  const request = { name: query.name, fromRevision, toRevision, orOld: true }
+  const { outcomes, outcomesTotal, diff: beside } = await client.call('changes', 'Diff', request)
   const diffs = outcomes.flatMap(({ diff, overlays, overlaysBefore }) => {
     const names = [...new Set([...overlays, ...overlaysBefore])]
     return diff ? { ...diff, parts: diff.parts.map((part) => ({ ...part, overlays: names })) } : []

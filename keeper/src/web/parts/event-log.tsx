@@ -38,17 +38,8 @@ export function pathList(paths: readonly PathChange[], total?: number): VNode {
 }
 
 function briefTexts(texts: readonly string[], total?: number): VNode {
-  return (
-    <span class="m paths">
-      {shortList(
-        texts,
-        (text) => (
-          <span>{text}</span>
-        ),
-        total,
-      )}
-    </span>
-  )
+  const show = (text: string): VNode => <span>{text}</span>
+  return <span class="m paths">{shortList(texts, show, total)}</span>
 }
 
 /** What a revision changed in a config. */

@@ -7,7 +7,7 @@ import { act, useDetail, useRequest } from '../api.js'
 import { plainLine } from '../log-tail.js'
 import { GuardedButton, useRefusal } from '../repair/actions.js'
 import { duration, t } from '../words.js'
-import { errorLine, mark } from './inline.js'
+import { errorLine, heading, mark, markedLine, notShown } from './inline.js'
 import { when } from './time.js'
 
 function stackView({ kind, error, blockedMs, threads, omittedThreads }: StackTrace): VNode {
@@ -81,7 +81,7 @@ const exitView = (
           : t(hasAllData ? 'It wrote nothing.' : 'No log line of it can be read.')}
       </div>
     </details>
-    {omittedBefore > 0 && <p class="dim">{t('{0} more are not shown.', omittedBefore)}</p>}
+    {notShown(omittedBefore)}
   </div>
 )
 
@@ -95,17 +95,9 @@ export function Exits({ path, version }: { readonly path: string; readonly versi
   const shown = exits.filter((exit, at) => showsAll || at < exitsShown || exit === lastUnplanned)
   return (
     <section class="exits">
-      <h2>
-        {t('Exits')}
-        <small>{t('each with its last log lines')}</small>
-      </h2>
+      {heading(t('Exits'), t('each with its last log lines'))}
       {errorLine(error)}
-      {missing.map((text) => (
-        <p role="note">
-          {mark('unknown')}
-          {text}
-        </p>
-      ))}
+      {missing.map((text) => markedLine('unknown', text, 'note'))}
       {shown.map((exit) => exitView(exit, exit === lastUnplanned, missing.length === 0))}
       {shown.length < exits.length && (
         <button type="button" class="act" onClick={() => setShowsAll(true)}>

@@ -5,7 +5,7 @@ import type { Halt } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import { Action, type Intent } from '../repair/actions.js'
 import { person, sentence, t } from '../words.js'
-import { configLink, mark, mono } from './inline.js'
+import { configLink, mark, mono, monoLink } from './inline.js'
 import { ago } from './time.js'
 
 /** For each kind of halt: its description, and the action that ends it. */
@@ -13,14 +13,7 @@ const haltKinds: Readonly<Record<Halt['kind'], (name: string) => [ComponentChild
   paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
   stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],
   held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), 'release'],
-  parked: (name) => [
-    sentence(
-      'Change set {0} waits.',
-      <a class="m" href={hrefOf('rollouts')}>
-        {name}
-      </a>,
-    ),
-  ],
+  parked: (name) => [sentence('Change set {0} waits.', monoLink(hrefOf('rollouts'), name))],
   drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), 'host-resume'],
 }
 

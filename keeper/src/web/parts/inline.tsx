@@ -2,31 +2,52 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useState } from 'preact/hooks'
-import type { HealthClass, ListName, Paged, ProcessRow, Summary } from '../../features/console/types.js'
+import type {
+  Change,
+  HealthClass,
+  HostRow,
+  ListName,
+  Paged,
+  ProcessRow,
+  Summary,
+} from '../../features/console/types.js'
+import { drainState } from '../../model/drain.js'
 import { hrefOf, hrefWith, setQuery } from '../address.js'
 import type { ApiError } from '../api.js'
-import { type Phrase, stateWord, t } from '../words.js'
+import { type Phrase, person, stateWord, t } from '../words.js'
 
 export const mono = (text: string): VNode => <span class="m">{text}</span>
 
 /** Returns the instance in a process path: `room-7` for `push/room/room-7`. */
 export const instanceOf = (path: string): string => path.split('/').at(-1) ?? path
 
-export const processLink = (path: string): VNode => (
-  <a class="m" href={hrefOf('process', path)}>
-    {instanceOf(path)}
+export const monoLink = (href: string, text: ComponentChildren): VNode => (
+  <a class="m" href={href}>
+    {text}
   </a>
 )
-export const configLink = (name: string): VNode => (
-  <a class="m" href={hrefOf('config', name)}>
-    {name}
-  </a>
+
+export const processLink = (path: string): VNode => monoLink(hrefOf('process', path), instanceOf(path))
+export const configLink = (name: string): VNode => monoLink(hrefOf('config', name), name)
+export const revisionLink = (revision: number): VNode => monoLink(hrefOf('timeline', `r${revision}`), `r${revision}`)
+export const roleLink = (role: string, text: ComponentChildren = role): VNode =>
+  monoLink(hrefOf('processes', '', { role }), text)
+
+/** The title of a section, with a remark in small print. */
+export const heading = (title: ComponentChildren, remark: ComponentChildren): VNode => (
+  <h2>
+    {title}
+    <small>{remark}</small>
+  </h2>
 )
-export const revisionLink = (revision: number): VNode => (
-  <a class="m" href={hrefOf('timeline', `r${revision}`)}>
-    r{revision}
-  </a>
-)
+
+/** The title of a section that shows only the start of a list. `href` leads to the whole list. */
+export const excerptHeading = (title: string, href: string): VNode =>
+  heading(title, <a href={href}>{t('all of it')}</a>)
+
+/** Says how many items a list leaves out, if any. */
+export const notShown = (count: number): ComponentChildren =>
+  count > 0 && <p class="dim">{t('{0} more are not shown.', count)}</p>
 
 /** Shows the first three names, and how many more of `total` there are. */
 export function shortList(
@@ -49,6 +70,23 @@ export const processState = ({ health, condition }: ProcessRow): VNode => (
     {mark(health)}
     <span class={health}>{stateWord(condition)}</span>
   </>
+)
+
+export function hostState(host: HostRow): VNode {
+  const { state, drainedBy, stuck = 0 } = host
+  const health = state !== 'up' || stuck > 0 ? 'wrong' : drainedBy ? 'change' : 'fine'
+  return (
+    <span class={health}>
+      {mark(health)}
+      {stateWord(state === 'up' && drainedBy ? drainState(host) : state)}
+      {stuck > 0 && t(', {0} process cannot leave|, {0} processes cannot leave', stuck)}
+    </span>
+  )
+}
+
+/** The author of a change, and the reason if there is one. */
+export const byline = ({ author, reason }: Pick<Change, 'author' | 'reason'>): VNode => (
+  <span class="dim">{person(author) + (reason && `: ${reason}`)}</span>
 )
 
 /** Shows a stacked bar. Each part has a CSS class and a count. */
@@ -122,15 +160,16 @@ export const pager = ({ page, pages }: Paged<unknown>): ComponentChildren =>
     </p>
   )
 
+/** A paragraph that begins with a status icon. */
+export const markedLine = (health: HealthClass, text: ComponentChildren, role?: 'note'): VNode => (
+  <p role={role}>
+    {mark(health)}
+    {text}
+  </p>
+)
+
 /** Names the keepers whose data a view lacks. */
-export const missingParts = (members: readonly string[]): ComponentChildren =>
-  members.length > 0 && (
-    <p role="note">
-      {mark('unknown')}
-      {t(
-        'Keeper {1} does not answer: its part is missing.|Keepers {1} do not answer: their parts are missing.',
-        members.length,
-        members.join(t(', ')),
-      )}
-    </p>
-  )
+export function missingParts(members: readonly string[]): ComponentChildren {
+  const phrase = 'Keeper {1} does not answer: its part is missing.|Keepers {1} do not answer: their parts are missing.'
+  return members.length > 0 && markedLine('unknown', t(phrase, members.length, members.join(t(', '))), 'note')
+}

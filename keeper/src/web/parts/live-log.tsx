@@ -5,7 +5,7 @@ import { type ApiError, asApiError, getDetail, retryMs, usePolling } from '../ap
 import { type LogLine, LogTail, plainLine } from '../log-tail.js'
 import { t } from '../words.js'
 import { keeperCommand } from './commands.js'
-import { errorLine } from './inline.js'
+import { errorLine, heading } from './inline.js'
 
 const pollMs = 1_000
 
@@ -63,10 +63,7 @@ export function LiveLog({ path }: { readonly path: string }): VNode {
   const found = lines?.filter(({ text }) => plainLine(text).toLowerCase().includes(search.toLowerCase()))
   return (
     <section>
-      <h2>
-        {t('Log')}
-        <small>{isPaused ? t('paused') : t('the last {0} lines', consoleLimits.consoleLogLines)}</small>
-      </h2>
+      {heading(t('Log'), isPaused ? t('paused') : t('the last {0} lines', consoleLimits.consoleLogLines))}
       <div class="bar close">
         <input
           type="search"

@@ -10,7 +10,7 @@ import { shownProblem } from '../problem-texts.js'
 import { Action, EditButton } from '../repair/actions.js'
 import { duration, person, sentence, t } from '../words.js'
 import { ChangedPaths } from './event-log.js'
-import { configLink, mark, mono, revisionLink, shortList } from './inline.js'
+import { configLink, mark, mono, revisionLink, roleLink, shortList } from './inline.js'
 import { when } from './time.js'
 
 /** Links to a change set and its config, as in `r214 push/room`. `others` counts the other configs that it changed. */
@@ -22,12 +22,6 @@ export const changeLink = ({ revision, name, others, action }: Change): VNode =>
 )
 
 const isFailure = ({ action }: Change): boolean => action === 'failure'
-
-const roleLink = (role: string): VNode => (
-  <a class="m" href={hrefOf('processes', '', { role })}>
-    {role}
-  </a>
-)
 
 const suspectLink = (suspect: Change): ComponentChildren =>
   isFailure(suspect) ? sentence('{0} failed', roleLink(suspect.name)) : changeLink(suspect)
@@ -47,6 +41,7 @@ function suspectCell(
   // `reachedMs` is when the change reached the processes. `sinceMs` is when the problem began, or 0 if that is unknown.
   // Only a problem about an unapplied revision has `config`. If that revision is the suspect, show "r12 itself".
   const { revision, name, reachedMs, author, reason, action } = suspect
+  const olderLinks = olderSuspects.map((one, at) => [at > 0 && t(', '), suspectLink(one)])
   return (
     <>
       <p>
@@ -63,14 +58,7 @@ function suspectCell(
       <p class="dim" hidden={isRepeated}>
         {[person(author), reason].filter(Boolean).join(': ')}
       </p>
-      {olderSuspects.length > 0 && !isRepeated && (
-        <p class="dim">
-          {sentence(
-            'Earlier: {0}',
-            olderSuspects.map((one, at) => [at > 0 && t(', '), suspectLink(one)]),
-          )}
-        </p>
-      )}
+      {olderSuspects.length > 0 && !isRepeated && <p class="dim">{sentence('Earlier: {0}', olderLinks)}</p>}
     </>
   )
 }

@@ -3,7 +3,7 @@
 import type { VNode } from 'preact'
 import type { Versions } from '../../features/console/types.js'
 import { sentence, t } from '../words.js'
-import { mark, mono } from './inline.js'
+import { markedLine, mono } from './inline.js'
 
 function groupLine({ version, keepers, agents, agentCount }: Versions['groups'][number]): VNode {
   const who = [
@@ -23,12 +23,7 @@ function groupLine({ version, keepers, agents, agentCount }: Versions['groups'][
 
 export const versionLines = ({ isMixed, groups }: Versions): VNode => (
   <div>
-    {isMixed && (
-      <p>
-        {mark('change')}
-        {t('The versions are mixed. That is normal during an upgrade.')}
-      </p>
-    )}
+    {isMixed && markedLine('change', t('The versions are mixed. That is normal during an upgrade.'))}
     {groups.map(groupLine)}
   </div>
 )

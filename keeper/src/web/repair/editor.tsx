@@ -7,7 +7,7 @@ import { hrefWith, type ViewProps } from '../address.js'
 import { act, isRetryable, type Loaded, retryMs, settle, useDetail, usePolling } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { haltLine } from '../parts/halt.js'
-import { configLink, errorLine, mark, mono, revisionLink } from '../parts/inline.js'
+import { configLink, errorLine, heading, mark, mono, revisionLink } from '../parts/inline.js'
 import { namespace } from '../settings.js'
 import { person, quoted, sentence, t } from '../words.js'
 import { useLogin, useRefusal } from './actions.js'
@@ -148,10 +148,7 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
   return (
     <div class="two">
       <section>
-        <h2>
-          {mono(live.path)}
-          <small>r{draft.base.revision}</small>
-        </h2>
+        {heading(mono(live.path), `r${draft.base.revision}`)}
         <TextField
           label={t('Text of {0}', live.path)}
           text={draft.text}

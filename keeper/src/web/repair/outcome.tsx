@@ -14,8 +14,16 @@ import type {
 } from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
 import { act, getDetail, getView, isRetryable, type Loaded, retryMs, settle, usePolling, useRequest } from '../api.js'
-import { hostState } from '../parts/host-state.js'
-import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
+import {
+  errorLine,
+  hostState,
+  mark,
+  markedLine,
+  processLink,
+  processState,
+  revisionLink,
+  shareBar,
+} from '../parts/inline.js'
 import { startOf } from '../parts/time.js'
 import { shownProblem } from '../problem-texts.js'
 import { person, sentence, stateWord, t } from '../words.js'
@@ -122,6 +130,11 @@ function arrivalView(arrival: Arrival, revision: number): VNode {
       </p>
     )
   const isSuspectOf = ({ suspects }: ShownProblem): boolean => suspects[0]?.revision === revision
+  const problemText = (problem: ShownProblem): ComponentChildren =>
+    sentence(
+      isSuspectOf(problem) ? 'Began after it: {0}' : 'Still open: {0}',
+      <a href={hrefOf('')}>{shownProblem(problem).title}</a>,
+    )
   // Processes that merely hang do not make the change a failure. If the change caused a hang, it is the first suspect
   // (likeliest cause) of a problem, and that does count.
   const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
@@ -146,15 +159,7 @@ function arrivalView(arrival: Arrival, revision: number): VNode {
           {hangs && <ActionButton name="restart" target={path} short="Restart" />}
         </p>
       ))}
-      {problems.map((problem) => (
-        <p>
-          {mark('wrong')}
-          {sentence(
-            isSuspectOf(problem) ? 'Began after it: {0}' : 'Still open: {0}',
-            <a href={hrefOf('')}>{shownProblem(problem).title}</a>,
-          )}
-        </p>
-      ))}
+      {problems.map((problem) => markedLine('wrong', problemText(problem)))}
       {hasFailures && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
     </>
   )

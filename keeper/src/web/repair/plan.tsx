@@ -3,7 +3,7 @@ import type { Plan, ShownDiagnostic } from '../../features/console/types.js'
 import { keeperCommand } from '../parts/commands.js'
 import { diffView, partTitle } from '../parts/diff.js'
 import { pathList } from '../parts/event-log.js'
-import { instanceOf, mark, mono } from '../parts/inline.js'
+import { instanceOf, mark, markedLine, mono } from '../parts/inline.js'
 import { type Phrase, person, quoted, sentence, stateWord, t } from '../words.js'
 
 export const diagnosticText = ({ pointer, message }: ShownDiagnostic): string =>
@@ -85,12 +85,7 @@ export const planView = (
       </p>
     ))}
     {total === 0 && !refusal && !secret && <p>{t('Nothing would change.')}</p>}
-    {guards.map((guard) => (
-      <p>
-        {mark('change')}
-        {t('It will be parked: {0}', guard)}
-      </p>
-    ))}
+    {guards.map((guard) => markedLine('change', t('It will be parked: {0}', guard)))}
   </div>
 )
 

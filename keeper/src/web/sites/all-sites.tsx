@@ -15,7 +15,7 @@ import { siteHref } from '../address.js'
 import { needsLogin } from '../api.js'
 import { LanguageButton } from '../header.js'
 import { keeperCommand } from '../parts/commands.js'
-import { errorLine, mark, mono } from '../parts/inline.js'
+import { errorLine, heading, mark, markedLine, mono, monoLink } from '../parts/inline.js'
 import { type Column, Table } from '../parts/table.js'
 import { ago } from '../parts/time.js'
 import { shownProblem } from '../problem-texts.js'
@@ -29,11 +29,7 @@ type Row = SiteRow | { readonly site: string }
 
 const isAnswered = (row: Row): row is AnsweredSite => 'problems' in row
 
-const siteLink = (site: string, view = '', of = ''): VNode => (
-  <a class="m" href={siteHref(site, view, of)}>
-    {site}
-  </a>
-)
+const siteLink = (site: string, view = '', of = ''): VNode => monoLink(siteHref(site, view, of), site)
 
 export function AllSites(): VNode {
   const { data, error } = useOverview()
@@ -101,13 +97,7 @@ function Sites({ names, sites, changes }: SitesOverview): VNode {
 }
 
 function troubleLines(row: Row): ComponentChildren {
-  if ('error' in row)
-    return (
-      <p>
-        {mark(row.unknown ? 'unknown' : 'wrong')}
-        {siteLink(row.site)} {row.error.message}
-      </p>
-    )
+  if ('error' in row) return markedLine(row.unknown ? 'unknown' : 'wrong', [siteLink(row.site), ' ', row.error.message])
   if (!isAnswered(row)) return null
   return row.worst.map((problem) => {
     const suspect = problem.suspects.find(({ revision }) => revision > 0)
@@ -183,10 +173,10 @@ function changeView({ changeSet, subject, author, reason, isUndecided, sites }: 
   const waves = [...new Set(sites.map(({ wave }) => wave))]
   return (
     <section key={changeSet}>
-      <h2>
-        {t('On its way: {0}', reason || subject)}
-        <small>{[changeSet, ...(reason ? [subject] : []), person(author)].join(' · ')}</small>
-      </h2>
+      {heading(
+        t('On its way: {0}', reason || subject),
+        [changeSet, ...(reason ? [subject] : []), person(author)].join(' · '),
+      )}
       <ol class="waves">
         {waves.map((wave) => (
           <li>

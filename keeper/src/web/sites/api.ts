@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SitesOverview, Spread } from '../../client/sites/overview-types.js'
 import { searchOf } from '../address.js'
-import { asApiError, type Loaded, retryMs, send, usePolling } from '../api.js'
+import { asApiError, type Loaded, retryMs, send, settle, usePolling } from '../api.js'
 import { choose, isLocal, settings } from '../settings.js'
 
 const timeoutMs = 10_000
@@ -24,11 +24,7 @@ export async function redeemKey(): Promise<void> {
 function useAnswer<Data>(route: string | undefined): Loaded<Data> {
   const [loaded, setLoaded] = useState<Loaded<Data>>({})
   useEffect(() => {
-    if (route !== undefined)
-      get<Data>(route).then(
-        (data) => setLoaded({ data }),
-        (thrown) => setLoaded({ error: asApiError(thrown) }),
-      )
+    if (route !== undefined) void settle(get<Data>(route)).then(setLoaded)
   }, [route, settings.token])
   return loaded
 }

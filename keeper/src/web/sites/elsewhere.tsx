@@ -7,7 +7,7 @@ import type { ActionResult, Arrival } from '../../features/console/types.js'
 import { siteHref } from '../address.js'
 import { act, getDetail, type Loaded, retryMs, usePolling, useRequest } from '../api.js'
 import { Command } from '../parts/commands.js'
-import { errorLine, mark } from '../parts/inline.js'
+import { errorLine, mark, monoLink } from '../parts/inline.js'
 import { arrivalLine, newRequestId } from '../repair/outcome.js'
 import { site } from '../settings.js'
 import { t } from '../words.js'
@@ -23,17 +23,15 @@ const namesOf = (some: readonly SiteStage[]): string => some.map((one) => one.si
 /** Names the sites that have not answered, with the command for them. */
 export function unknownSites(spread: Spread | undefined): ComponentChildren {
   const unknown = othersOf(spread).filter(({ stage }) => stage === 'unknown')
+  if (!spread || unknown.length === 0) return null
   return (
-    spread &&
-    unknown.length > 0 && (
-      <div>
-        <p>
-          {mark('unknown')}
-          {t('Nothing is known of {0}.', namesOf(unknown))} {t('If the change is there, it stays until you run this:')}
-        </p>
-        <Command words={['keeper', 'undo', spread.changeSet, '--site', 'all']} />
-      </div>
-    )
+    <div>
+      <p>
+        {mark('unknown')}
+        {t('Nothing is known of {0}.', namesOf(unknown))} {t('If the change is there, it stays until you run this:')}
+      </p>
+      <Command words={['keeper', 'undo', spread.changeSet, '--site', 'all']} />
+    </div>
   )
 }
 
@@ -73,9 +71,7 @@ export function UndoElsewhere({ at, reason }: { readonly at: SiteStage; readonly
   useEffect(send, [])
   return (
     <div class="elsewhere" role="status">
-      <a class="m" href={siteHref(at.site)}>
-        {at.site}
-      </a>
+      {monoLink(siteHref(at.site), at.site)}
       <div>
         {errorLine(error)}
         {error && (

@@ -6,7 +6,7 @@ import type { HistoryEntry, RevisionFigures } from '../../features/console/types
 import { setQuery, type ViewProps } from '../address.js'
 import { sampleTick, useDetail } from '../api.js'
 import { diffView } from '../parts/diff.js'
-import { errorLine, missingParts, revisionLink } from '../parts/inline.js'
+import { errorLine, heading, missingParts, revisionLink } from '../parts/inline.js'
 import { type Column, Table } from '../parts/table.js'
 import { clock } from '../parts/time.js'
 import { ActionButton, useLogin } from '../repair/actions.js'
@@ -15,8 +15,10 @@ import { bytes, count, milliseconds, percent, person, quoted, stateWord, t } fro
 
 type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
 
+type Compared = Readonly<Record<'from' | 'to', number>>
+
 /** The two revisions to compare: those in the URL, or else the newest and the one before it. 0 means none. */
-function compared({ query, entries }: Props): { from: number; to: number } {
+function compared({ query, entries }: Props): Compared {
   const to = Number(query.to) || (entries[0]?.revision ?? 0)
   return { to, from: Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0) }
 }
@@ -32,15 +34,7 @@ export function Difference(props: Props): VNode {
   return <section>{from > 0 && <ChangedValues key={`${from} ${to}`} name={props.name} from={from} to={to} />}</section>
 }
 
-function ChangedValues({
-  name,
-  from,
-  to,
-}: {
-  readonly name: string
-  readonly from: number
-  readonly to: number
-}): VNode {
+function ChangedValues({ name, from, to }: Compared & Pick<Props, 'name'>): VNode {
   const { data, error } = useDetail('diff', { name, from, to })
   return (
     <>
@@ -65,10 +59,7 @@ function Figures({ name }: { readonly name: string }): VNode | null {
   })
   return (
     <section class="figures">
-      <h2>
-        {t('Figures of each revision')}
-        <small>{t('means of one process')}</small>
-      </h2>
+      {heading(t('Figures of each revision'), t('means of one process'))}
       {errorLine(error)}
       {missingParts(unreachable)}
       <Table

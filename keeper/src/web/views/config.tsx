@@ -10,6 +10,7 @@ import {
   errorLine,
   ifKnown,
   mono,
+  notShown,
   processLink,
   QueryField,
   revisionLink,
@@ -86,9 +87,7 @@ function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props
         })}
       </ul>
       {q && data?.total === 0 && <p>{t('No config matches.')}</p>}
-      {data && data.total > data.configs.length && (
-        <p class="dim">{t('{0} more are not shown.', data.total - data.configs.length)}</p>
-      )}
+      {data && notShown(data.total - data.configs.length)}
     </nav>
   )
 }
@@ -114,7 +113,7 @@ function exceptionTable({ progress, exceptions }: Props['data']): VNode {
           { title: t('Reason'), class: 'wide wrap', cell: ({ reason }) => reason },
         ]}
       />
-      {more > 0 && [<p class="dim">{t('{0} more are not shown.', more)}</p>, keeperCommand('ledger', progress.name)]}
+      {more > 0 && [notShown(more), keeperCommand('ledger', progress.name)]}
     </>
   )
 }

@@ -2,8 +2,7 @@ import type { VNode } from 'preact'
 import type { HostRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { hostState } from '../parts/host-state.js'
-import { ifKnown, mono, pager, searchField } from '../parts/inline.js'
+import { hostState, ifKnown, mono, monoLink, pager, searchField } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
 import { versionLines } from '../parts/versions.js'
@@ -44,11 +43,7 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
           {
             title: t('Host'),
             class: 'name',
-            cell: ({ name }) => (
-              <a class="m" href={hrefOf('processes', '', { host: name })}>
-                {name}
-              </a>
-            ),
+            cell: ({ name }) => monoLink(hrefOf('processes', '', { host: name }), name),
           },
           { title: t('State'), cell: hostState },
           { title: t('Since'), class: 'narrow-off', cell: ({ sinceMs }) => when(sinceMs) },

@@ -5,7 +5,7 @@ import { hrefOf, type ViewProps } from '../address.js'
 import { getView, type Loaded, settle, usePolling } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
 import { haltLine } from '../parts/halt.js'
-import { errorLine, mark } from '../parts/inline.js'
+import { errorLine, excerptHeading, mark } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
 import { ago } from '../parts/time.js'
 import { versionLines } from '../parts/versions.js'
@@ -19,20 +19,13 @@ function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildre
   const changes = problems.flatMap(({ before }) => before ?? [])
   const problemsAfter = (revision: number): number => changes.filter((one) => one.revision === revision).length
   const [change] = changes.toSorted((a, b) => problemsAfter(b.revision) - problemsAfter(a.revision))
-  if (change) {
-    const phrase =
-      problems.length === 1
-        ? 'It began after {1}, which {2} published {3}.'
-        : '{0} of them began after {1}, which {2} published {3}.'
-    return sentence(
-      phrase,
-      problemsAfter(change.revision),
-      changeLink(change),
-      person(change.author),
-      ago(change.wallMs),
-    )
-  }
-  return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
+  if (!change)
+    return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
+  const phrase =
+    problems.length === 1
+      ? 'It began after {1}, which {2} published {3}.'
+      : '{0} of them began after {1}, which {2} published {3}.'
+  return sentence(phrase, problemsAfter(change.revision), changeLink(change), person(change.author), ago(change.wallMs))
 }
 
 const countsMs = 1_000
@@ -46,15 +39,8 @@ function Counts(): VNode {
   })
   // The problem `unread` means that the keeper could not read the data.
   const unread = data?.problems.find(({ kind }) => kind === 'unread')
-  if (error || unread)
-    return (
-      <p class="dim">
-        {t(
-          'The processes cannot be counted: {0}',
-          unread?.reason ?? (error?.status ? error.message : t('The keeper does not answer.')),
-        )}
-      </p>
-    )
+  const reason = unread?.reason ?? (error?.status ? error.message : t('The keeper does not answer.'))
+  if (error || unread) return <p class="dim">{t('The processes cannot be counted: {0}', reason)}</p>
   if (!data) return <p class="dim">{t('Counting the processes…')}</p>
   const { counts, keepers } = data
   const answering = keepers.filter(({ active }) => active).map(({ name }) => name)
@@ -109,12 +95,7 @@ export function Now({ data }: ViewProps<'problems'>): VNode {
           </p>
         )}
       </div>
-      <h2>
-        {t('What happened last')}
-        <small>
-          <a href={hrefOf('timeline')}>{t('all of it')}</a>
-        </small>
-      </h2>
+      {excerptHeading(t('What happened last'), hrefOf('timeline'))}
       {recent.data ? <EventLog events={recent.data.events.slice(0, 10)} /> : errorLine(recent.error)}
     </>
   )

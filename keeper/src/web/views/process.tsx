@@ -5,7 +5,16 @@ import { sampleTick, useDetail } from '../api.js'
 import { Charts } from '../parts/charts.js'
 import { EventLog } from '../parts/event-log.js'
 import { Exits, Stack } from '../parts/exits.js'
-import { configLink, errorLine, ifKnown, missingParts, processState, revisionLink } from '../parts/inline.js'
+import {
+  configLink,
+  errorLine,
+  excerptHeading,
+  ifKnown,
+  missingParts,
+  monoLink,
+  processState,
+  revisionLink,
+} from '../parts/inline.js'
 import { LiveLog } from '../parts/live-log.js'
 import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
@@ -20,12 +29,7 @@ function Events({ path, lastEvent }: { readonly path: string; readonly lastEvent
   const { data, error } = useEvents({ process: path }, lastEvent)
   return (
     <>
-      <h2>
-        {t('Events')}
-        <small>
-          <a href={hrefOf('timeline', '', { process: path })}>{t('all of it')}</a>
-        </small>
-      </h2>
+      {excerptHeading(t('Events'), hrefOf('timeline', '', { process: path }))}
       {data ? <EventLog events={data.events.slice(0, 8)} /> : errorLine(error)}
     </>
   )
@@ -48,14 +52,7 @@ function configTable({ instance, role, labels }: ProcessRow, configs: readonly L
       rows={configs}
       keyOf={({ name }) => name}
       columns={[
-        {
-          title: t('Config'),
-          cell: ({ name }) => (
-            <a class="m" href={hrefOf('config', name, { as })}>
-              {name}
-            </a>
-          ),
-        },
+        { title: t('Config'), cell: ({ name }) => monoLink(hrefOf('config', name, { as }), name) },
         { title: t('Runs'), class: 'num', cell: ({ revision }) => (revision ? revisionLink(revision) : '–') },
         {
           title: t('Since'),
@@ -77,17 +74,12 @@ function configTable({ instance, role, labels }: ProcessRow, configs: readonly L
 export function Process({ name, data }: ViewProps<'process'>): VNode {
   const { matches, problems, summary } = data
   const [process] = matches
+  const notFound = t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name)
   // A process that is gone still has details if `name` is a full path, `cluster/role/instance`.
   if (!process)
     return (
       <>
-        <h1>
-          {ifKnown(
-            summary,
-            'processes',
-            t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name),
-          )}
-        </h1>
+        <h1>{ifKnown(summary, 'processes', notFound)}</h1>
         {name.split('/').length === 3 ? (
           <InstanceDetails path={name} data={data} />
         ) : (
@@ -100,11 +92,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
       <>
         <h1>{t('{0} process|{0} processes', matches.length)}</h1>
         {matches.map(({ path }) => (
-          <p>
-            <a class="m" href={hrefOf('process', path)}>
-              {path}
-            </a>
-          </p>
+          <p>{monoLink(hrefOf('process', path), path)}</p>
         ))}
       </>
     )
@@ -198,14 +186,9 @@ const lastHour = (path: string, series: Details['series']): VNode => (
 )
 
 /** The stack, charts, exits, log, configs, profiles and events of an instance. Its process may be gone. */
-function InstanceDetails({
-  path,
-  data: {
-    matches: [process],
-    configs,
-    summary,
-  },
-}: Pick<ViewProps<'process'>, 'data'> & { readonly path: string }): VNode {
+function InstanceDetails({ path, data: view }: Pick<ViewProps<'process'>, 'data'> & { readonly path: string }): VNode {
+  const { matches, configs, summary } = view
+  const [process] = matches
   const { data, error } = useDetail('series', { name: path }, `${summary.lastChange} ${sampleTick()}`)
   if (error?.status === 403) return <div>{errorLine(error)}</div>
   // `blocked`: its event loop is blocked. `away`: it is disconnected.
@@ -225,12 +208,7 @@ function InstanceDetails({
           {process && configs.length > 0 ? configTable(process, configs) : data && lastConfigs(data)}
         </section>
         <section>
-          <h2>
-            {t('Profiles')}
-            <small>
-              <a href={hrefOf('profiles', path)}>{t('all of it')}</a>
-            </small>
-          </h2>
+          {excerptHeading(t('Profiles'), hrefOf('profiles', path))}
           <ProfileList target={path} isGone={!process} rowsMax={5} lastEvent={summary.lastEvent} />
         </section>
       </div>

@@ -16,11 +16,13 @@ import { keeperCommand } from '../parts/commands.js'
 import { ChangedPaths } from '../parts/event-log.js'
 import { FlameGraph, nameOf } from '../parts/flame-graph.js'
 import {
+  byline,
   errorLine,
   instanceOf,
   mark,
   missingParts,
   mono,
+  notShown,
   processLink,
   revisionLink,
   searchField,
@@ -29,7 +31,7 @@ import { changeLink } from '../parts/problems.js'
 import { type Column, Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
 import { Action, ActionContext, EditButton } from '../repair/actions.js'
-import { bytes, duration, milliseconds, type Phrase, percent, person, sentence, stateWord, t } from '../words.js'
+import { bytes, duration, milliseconds, type Phrase, percent, sentence, stateWord, t } from '../words.js'
 import { amountFormatOf } from './profiles.js'
 
 const functionsShown = 25
@@ -160,11 +162,7 @@ const changeLine = (change: Change): VNode => (
   <div class="standstill">
     <p>
       {mark('change')}
-      {changeLink(change)} <ChangedPaths key={change.revision} {...change} />{' '}
-      <span class="dim">
-        {person(change.author)}
-        {change.reason && `: ${change.reason}`}
-      </span>
+      {changeLink(change)} <ChangedPaths key={change.revision} {...change} /> {byline(change)}
     </p>
     <WorkingUndo revision={change.revision} />
     <EditButton name={change.name} />
@@ -307,9 +305,7 @@ function OneProfile({
             ]}
           />
           <p class="dim">{t('Cost is a function with the libraries that it calls.')}</p>
-          {found.length > shown.length && (
-            <p class="dim">{t('{0} more are not shown.', found.length - shown.length)}</p>
-          )}
+          {notShown(found.length - shown.length)}
           {found.length === 0 && <p>{t('No function matches.')}</p>}
         </div>
         <div>

@@ -1,8 +1,7 @@
 import type { VNode } from 'preact'
-import type { RoleRow } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { breakable, ifKnown, mark, mono, pager, searchField, shareBar, shortList } from '../parts/inline.js'
+import { breakable, ifKnown, mark, mono, pager, roleLink, searchField, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { count, orDash, t } from '../words.js'
@@ -14,12 +13,6 @@ const countAgainstWanted = (have: number, wanted = 0, unknown = 0): VNode => (
     {count(have)}
     {unknown > 0 && t(', {0} unknown', unknown)}
   </span>
-)
-
-const roleLink = ({ role }: RoleRow): VNode => (
-  <a class="m" href={hrefOf('processes', '', { role })}>
-    {breakable(role)}
-  </a>
 )
 
 export function Roles({ data, query }: ViewProps<'roles'>): VNode {
@@ -43,7 +36,7 @@ export function Roles({ data, query }: ViewProps<'roles'>): VNode {
         rows={data.rows}
         keyOf={({ role }) => role}
         columns={[
-          { title: t('Role'), class: 'wrap', cell: roleLink },
+          { title: t('Role'), class: 'wrap', cell: ({ role }) => roleLink(role, breakable(role)) },
           { title: t('Wanted'), class: 'num', cell: ({ wanted, job }) => (job ? t('job') : orDash(wanted, count)) },
           {
             title: t('Healthy'),

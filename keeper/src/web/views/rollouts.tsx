@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import type { ParkedSet, ShownRollout, Summary } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
 import { keeperCommand } from '../parts/commands.js'
-import { configLink, ifKnown, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
+import { byline, configLink, ifKnown, mark, mono, revisionLink, shareBar, shortList } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
@@ -56,7 +56,7 @@ function profilesLine({ profiles }: ShownRollout): VNode | undefined {
 
 function activeRollout(rollout: ShownRollout, summary: Summary): VNode {
   // `errors` and `errorsOfOthers` are the error rates with and without the change. A negative rate is unknown.
-  const { role, revision, have, processes, silent, errors, errorsOfOthers, reason, verdict } = rollout
+  const { role, revision, have, processes, silent, errors, errorsOfOthers, verdict } = rollout
   const isHalted = verdict?.state === 'inconclusive'
   return (
     <section class="rollout" key={`${revision} ${role}`}>
@@ -114,10 +114,7 @@ function activeRollout(rollout: ShownRollout, summary: Summary): VNode {
       <p class="gaps">
         {revisionLink(revision)}
         <span>{shortList(rollout.names, configLink)}</span>
-        <span class="dim">
-          {person(rollout.author)}
-          {reason && `: ${reason}`}
-        </span>
+        {byline(rollout)}
       </p>
       <div class="cmds row">
         <Action
@@ -140,10 +137,7 @@ const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }
       </b>
       <span>{shortList(names, configLink, changes)}</span>
       <span>{when(wallMs)}</span>
-      <span class="dim">
-        {person(author)}
-        {reason && `: ${reason}`}
-      </span>
+      {byline({ author, reason })}
     </p>
     {guards.map((guard) => (
       <p>{guard}</p>
