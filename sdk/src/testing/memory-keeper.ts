@@ -1,5 +1,4 @@
-import type { ClientFrame__Output, Hello__Output } from '@keeper/proto/wire'
-import { Serves } from '@keeper/proto/wire'
+import { type ClientFrame__Output, type Hello__Output, Serves } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import { Deliveries } from './deliveries.js'
 import { Idle } from './idle.js'

@@ -6,9 +6,11 @@ import { systemClock } from '../../base/clock.js'
 import { encodeText } from '../../base/codec.js'
 import { silentLogger } from '../../base/logger.js'
 import { systemRandom } from '../../base/random.js'
+import { putOf } from '../../model/writes.js'
 import { LevelDisk } from '../../storage/files/level-disk.js'
 import { openMemberDisk } from '../../storage/member-disk.js'
 import type { MemberDisk } from '../../storage/types.js'
+import { txnBody } from '../../store/testing/memory-state.js'
 import type { Command } from '../../store/types.js'
 import { LocalNetwork } from '../../transport/testing/local-network.js'
 import { startMember } from '../member/member.js'
@@ -18,26 +20,7 @@ import type { StartedMember } from '../types.js'
 /** A user's write. */
 export const put = (key: string, value: string): Command => ({
   principal: 'test',
-  body: {
-    kind: 'txn',
-    keyspace: 'user',
-    txn: {
-      compares: [],
-      success: [
-        {
-          kind: 'put',
-          key: encodeText(key),
-          value: encodeText(value),
-          lease: 0n,
-          revisionSuffix: false,
-          prevKv: false,
-          ignoreValue: false,
-          ignoreLease: false,
-        },
-      ],
-      failure: [],
-    },
-  },
+  body: txnBody({ success: [putOf(encodeText(key), encodeText(value))] }),
 })
 
 export const valueAt = (member: StartedMember, key: string): string | undefined =>

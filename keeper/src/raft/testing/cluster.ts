@@ -1,7 +1,8 @@
 import { decodeConfChange } from '../conf-change-codec.js'
 import { MemoryStorage } from '../memory-storage.js'
+import { newMessage } from '../message.js'
 import { RawNode } from '../raw-node.js'
-import type { ConfState, Entry, MemberId, Message, RaftConfig, ReadState, Snapshot } from '../types.js'
+import type { ConfState, Entry, MemberId, Message, RaftConfig, ReadState } from '../types.js'
 
 export type Options = Partial<Omit<RaftConfig, 'id' | 'storage'>>
 
@@ -75,7 +76,10 @@ export class TestMember {
   processReady(): readonly Message[] {
     const ready = this.raw.ready()
     if (ready.hardState) this.storage.setHardState(ready.hardState)
-    if (ready.snapshot) this.#install(ready.snapshot)
+    if (ready.snapshot) {
+      this.storage.applySnapshot(ready.snapshot)
+      this.#appliedIndex = ready.snapshot.index
+    }
     this.storage.append(ready.entries)
     this.reads.push(...ready.readStates)
     for (const entry of ready.committedEntries) this.#apply(entry)
@@ -105,11 +109,6 @@ export class TestMember {
 
   tick(count = 1): void {
     for (let rest = count; rest > 0; rest--) this.raw.tick()
-  }
-
-  #install(snapshot: Snapshot): void {
-    this.storage.applySnapshot(snapshot)
-    this.#appliedIndex = snapshot.index
   }
 
   #apply(entry: Entry): void {
@@ -195,13 +194,6 @@ export class Cluster {
 
 /** A message with everything else empty. */
 export const message = (fields: Partial<Message> & Pick<Message, 'type' | 'from' | 'to' | 'term'>): Message => ({
-  logTerm: 0,
-  index: 0,
-  entries: [],
-  commit: 0,
-  vote: 0,
-  reject: false,
-  rejectHint: 0,
-  responses: [],
+  ...newMessage(fields.type),
   ...fields,
 })

@@ -8,10 +8,11 @@ import { secretsOf } from '../../compiler/refs/placeholders.js'
 import type { Json } from '../../compiler/text/json.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from '../../model/records.js'
+import { putOf } from '../../model/writes.js'
 import type { Member, MemberEntry, MemberStatus } from '../../node/types.js'
 import { encodeBatch } from '../../store/commands/command-codec.js'
 import { createStore, type Store } from '../../store/store.js'
-import { MemoryState } from '../../store/testing/memory-state.js'
+import { MemoryState, txnBody } from '../../store/testing/memory-state.js'
 import type { AppliedEntry, Command, CommandBody, CommandResult } from '../../store/types.js'
 
 interface Proposed {
@@ -38,7 +39,7 @@ export interface Publication {
 export const hashOf = (value: unknown): string => createHash('sha256').update(exactJson(value)).digest('hex')
 
 export class SharedLog {
-  readonly members: LogMember[] = []
+  readonly members: LogMember[]
   readonly #clock: Clock
   #index = 0
   #queue: Proposed[] = []
@@ -46,9 +47,7 @@ export class SharedLog {
 
   constructor(clock: Clock, names: readonly string[]) {
     this.#clock = clock
-    names.forEach((name, at) => {
-      this.members.push(new LogMember(this, name, at + 1))
-    })
+    this.members = names.map((name, at) => new LogMember(this, name, at + 1))
   }
 
   propose(command: Command): Promise<CommandResult> {
@@ -67,9 +66,7 @@ export class SharedLog {
     this.#before = () => {}
     before()
     const results = this.apply(proposed.map(({ command }) => command))
-    proposed.forEach(({ resolve }, at) => {
-      resolve(results[at] as CommandResult)
-    })
+    for (const [at, { resolve }] of proposed.entries()) resolve(results[at] as CommandResult)
   }
 
   apply(commands: readonly Command[]): readonly CommandResult[] {
@@ -90,7 +87,8 @@ export class SharedLog {
     const name = this.members[id - 1]?.name ?? ''
     const record = { v: 1, id, name, folder: '', peer: '', clients, version: '', format: 1, features: 0 } as const
     const key = recordKey(DEFAULT_NAMESPACE, 'member', String(id))
-    this.apply([{ principal: 'system', body: putBody(key, encodeRecord('member', record)) }])
+    const success = [putOf(key, encodeRecord('member', record))]
+    this.apply([{ principal: 'system', body: txnBody({ success }, 'system') }])
   }
 
   /** Calls `act` once, just before the next proposed entry is applied. */
@@ -109,41 +107,12 @@ export function publishBodies(
   namespace = DEFAULT_NAMESPACE,
 ): CommandBody[] {
   const blobs = new Map<string, Uint8Array>()
-  const success = Object.entries(configs).map(([name, publication]) => ({
-    kind: 'put' as const,
-    key: recordKey(namespace, 'config', name),
-    value: encodeRecord('config', recordOf(name, publication, blobs)),
-    lease: 0n,
-    revisionSuffix: false,
-    prevKv: false,
-    ignoreValue: false,
-    ignoreLease: false,
-  }))
+  const success = Object.entries(configs).map(([name, publication]) =>
+    putOf(recordKey(namespace, 'config', name), encodeRecord('config', recordOf(name, publication, blobs))),
+  )
   const puts = [...blobs].map(([hash, bytes]): CommandBody => ({ kind: 'blobPut', hash, chunk: 0, chunks: 1, bytes }))
-  const txn: CommandBody = { kind: 'txn', keyspace: 'system', txn: { compares: [], success, failure: [] } }
-  return [...puts, txn]
+  return [...puts, txnBody({ success }, 'system')]
 }
-
-const putBody = (key: Uint8Array, value: Uint8Array): CommandBody => ({
-  kind: 'txn',
-  keyspace: 'system',
-  txn: {
-    compares: [],
-    success: [
-      {
-        kind: 'put',
-        key,
-        value,
-        lease: 0n,
-        revisionSuffix: false,
-        prevKv: false,
-        ignoreValue: false,
-        ignoreLease: false,
-      },
-    ],
-    failure: [],
-  },
-})
 
 function recordOf(name: string, publication: Publication, blobs: Map<string, Uint8Array>): ConfigRecord {
   const { overlays = [], removed } = publication

@@ -9,7 +9,7 @@ import type {
   Push__Output,
   ServerFrame__Output,
 } from '@keeper/proto'
-import { clientFrame, serverFrame } from '@keeper/proto'
+import { clientFrame, push as pushCodec, serverFrame } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { SessionHub } from '../hub/hub.js'
 import { allRights, type Rights } from '../rights.js'
@@ -148,21 +148,10 @@ function pushesOf(frames: readonly ServerFrame__Output[]): Push__Output[] {
     if (!chunk) continue
     parts.push(chunk.bytes)
     if (Number(chunk.offset) + chunk.bytes.length < Number(chunk.totalBytes)) continue
-    pushes.push(...pushesOf([serverFrame.decode(asPushFrame(Buffer.concat(parts)))]))
+    pushes.push(pushCodec.decode(Buffer.concat(parts)))
     parts = []
   }
   return pushes
-}
-
-/** Wraps a serialized Push in a ServerFrame, as if the push had not been split into chunks. */
-function asPushFrame(push: Buffer): Buffer {
-  // Protobuf by hand: the tag of field 2 (`push`, length-delimited), the length as a varint, then the bytes.
-  const length: number[] = []
-  for (let rest = push.length; ; rest = Math.floor(rest / 128)) {
-    length.push(rest >= 128 ? (rest % 128) | 128 : rest)
-    if (rest < 128) break
-  }
-  return Buffer.concat([Buffer.from([(2 << 3) | 2, ...length]), push])
 }
 
 /** An entry of a hello's `held` list. */

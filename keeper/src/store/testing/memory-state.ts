@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '../../base/codec.js'
+import { putOf } from '../../model/writes.js'
 import { encodeBatch } from '../commands/command-codec.js'
 import { createStore, type Store } from '../store.js'
 import type {
@@ -112,14 +113,7 @@ export const txnBody = (txn: Partial<Txn>, keyspace: Keyspace = 'user'): Command
 })
 
 export const put = (key: string, value: string, options: Partial<PutOperation> = {}): PutOperation => ({
-  kind: 'put',
-  key: encodeText(key),
-  value: encodeText(value),
-  lease: 0n,
-  revisionSuffix: false,
-  prevKv: false,
-  ignoreValue: false,
-  ignoreLease: false,
+  ...putOf(encodeText(key), encodeText(value)),
   ...options,
 })
 

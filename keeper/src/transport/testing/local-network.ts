@@ -38,8 +38,14 @@ export class LocalNetwork {
   /** A transport for member `id`. Once started, it replaces any earlier one of that id. */
   connect(id: MemberId): Transport {
     const incarnation = ++this.#incarnations
-    const post = (batch: MessageBatch, arrive: (receiver: PeerReceiver) => void, lost: () => void) =>
-      this.#carrier(batch, () => (this.#accepts(batch, incarnation) ? this.#arrive(batch, arrive, lost) : lost()), lost)
+    const post: Post = (batch, arrive, lost) => {
+      const deliver = () => {
+        const receiver = this.#accepts(batch, incarnation) && this.#attached.get(batch.to)?.receiver
+        if (receiver) arrive(receiver)
+        else lost()
+      }
+      this.#carrier(batch, deliver, lost)
+    }
     return {
       start: (receiver) => {
         this.#attached.set(id, { incarnation, receiver })
@@ -96,12 +102,6 @@ export class LocalNetwork {
     if (incarnation < (this.#newestDelivered.get(path) ?? 0)) return false
     this.#newestDelivered.set(path, incarnation)
     return true
-  }
-
-  #arrive(batch: MessageBatch, arrive: (receiver: PeerReceiver) => void, lost: () => void): void {
-    const receiver = this.#attached.get(batch.to)?.receiver
-    if (receiver) arrive(receiver)
-    else lost()
   }
 }
 

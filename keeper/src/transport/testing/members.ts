@@ -55,6 +55,8 @@ export class RecordingReceiver implements PeerReceiver {
   }
 }
 
+type PeerOptions = Partial<{ folder: string; clock: Clock; seed: number; port: number }>
+
 /** A transport and its listener, without a member behind them. */
 export class TestPeer {
   readonly receiver = new RecordingReceiver()
@@ -64,11 +66,7 @@ export class TestPeer {
   readonly transport: TcpTransport
   readonly book = new PeerBook()
 
-  private constructor(
-    id: MemberId,
-    listener: PeerListener,
-    options: { folder?: string; clock?: Clock; seed?: number },
-  ) {
+  private constructor(id: MemberId, listener: PeerListener, options: PeerOptions) {
     const { folder = `f${id}`, clock = systemClock, seed = id } = options
     this.id = id
     this.listener = listener
@@ -86,10 +84,7 @@ export class TestPeer {
     this.transport.start(this.receiver)
   }
 
-  static async start(
-    id: MemberId,
-    options: { folder?: string; clock?: Clock; seed?: number; port?: number } = {},
-  ): Promise<TestPeer> {
+  static async start(id: MemberId, options: PeerOptions = {}): Promise<TestPeer> {
     const { clock = systemClock, port = 0 } = options
     const place = { host: '127.0.0.1', port }
     const listener = await PeerListener.open({ ...place, clock, random: seededRandom(id), logger: silentLogger })

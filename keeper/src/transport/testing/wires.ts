@@ -1,25 +1,13 @@
 import { once } from 'node:events'
-import { connect, createServer, type Server, type Socket } from 'node:net'
-import { vi } from 'vitest'
-import type { Clock, MonotonicMs } from '../../base/clock.js'
-import { systemClock } from '../../base/clock.js'
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
+import { assert, vi } from 'vitest'
+import { type Clock, type MonotonicMs, systemClock } from '../../base/clock.js'
 
 /** Polls `probe` until it returns a truthy value. */
 export const soon = <T>(probe: () => T | undefined | false | 0): Promise<T> =>
-  vi.waitFor(
-    () => {
-      const found = probe()
-      if (!found) throw new Error('not yet')
-      return found
-    },
-    { timeout: 10_000, interval: 2 },
-  )
+  vi.waitFor(() => probe() || assert.fail('not yet'), { timeout: 10_000, interval: 2 })
 
-export const portOf = (server: Server): number => {
-  const address = server.address()
-  if (address === null || typeof address === 'string') throw new Error('no port')
-  return address.port
-}
+export const portOf = (server: Server): number => (server.address() as AddressInfo).port
 
 /** Both ends of one connection over loopback. */
 export async function socketPair(): Promise<[Socket, Socket]> {

@@ -112,9 +112,6 @@ export function outcomeOf(promise: Promise<unknown>): { now: unknown } {
 
 /** A promise that the test settles. */
 export function gate(): { readonly opened: Promise<unknown>; open(value?: unknown): void } {
-  let open = (_value?: unknown): void => {}
-  const opened = new Promise((resolve) => {
-    open = resolve
-  })
+  const { promise: opened, resolve: open } = Promise.withResolvers<unknown>()
   return { opened, open }
 }

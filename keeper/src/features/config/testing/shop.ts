@@ -8,7 +8,9 @@ import { historyKey } from '../../../model/history.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import type { ProcessIdentity } from '../../../model/records/process.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
+import { putOf } from '../../../model/writes.js'
 import { type LogMember, SharedLog } from '../../../session/testing/shared-log.js'
+import { txnBody } from '../../../store/testing/memory-state.js'
 import { Publisher } from '../publish/publisher.js'
 import type { PublishRequest } from '../requests.js'
 import type { PublishResult } from '../types.js'
@@ -74,8 +76,6 @@ const instanceValue = (who: Pick<ProcessIdentity, 'cluster' | 'role' | 'instance
   })
 
 export function put(log: Pick<SharedLog, 'apply'>, key: Uint8Array, value: Uint8Array): void {
-  const flags = { lease: 0n, revisionSuffix: false, prevKv: false, ignoreValue: false, ignoreLease: false }
-  const txn = { compares: [], success: [{ kind: 'put', key, value, ...flags } as const], failure: [] }
-  const [result] = log.apply([{ principal: 'test', body: { kind: 'txn', keyspace: 'system', txn } }])
+  const [result] = log.apply([{ principal: 'test', body: txnBody({ success: [putOf(key, value)] }, 'system') }])
   if (!result?.ok) throw new Error(`a test's put was refused: ${result?.message}`)
 }

@@ -39,6 +39,7 @@ import { UserEvents } from '../../../node/events/user-events.js'
 import { Controllers } from '../../../runtime/controller.js'
 import { allRights, openGate } from '../../rights.js'
 import { type LogMember, SharedLog } from '../../testing/shared-log.js'
+import { room } from '../../testing/test-client.js'
 import { TestHub } from '../../testing/test-hub.js'
 import type { Calls } from '../calls.js'
 import { type Api, type ApiOptions, startApi } from '../start-api.js'
@@ -222,31 +223,22 @@ export function bidi(client: grpc.Client, service: keyof typeof services, method
 }
 
 /** A failed call as a client sees it: the gRPC status code, and Keeper's error code from the trailer. */
-export class CallFailure extends Error {
-  readonly grpc: number
-  readonly code: string
-  readonly details: string
-
-  constructor(grpcCode: number, code: string, message: string, details: string) {
-    super(message)
-    this.grpc = grpcCode
-    this.code = code
-    this.details = details
-  }
-}
-
-export function failureOf(error: grpc.ServiceError): CallFailure {
+function failureOf(error: grpc.ServiceError): Error {
   const trailer = error.metadata?.get('keeper-error-bin')[0]
   const sent = trailer instanceof Buffer ? status.decode(trailer) : undefined
-  return new CallFailure(error.code, sent?.code ?? '', error.details, sent?.detailsJson ?? '')
+  return Object.assign(new Error(error.details), {
+    grpc: error.code,
+    code: sent?.code ?? '',
+    details: sent?.detailsJson ?? '',
+  })
 }
 
 /** Messages of a call, one by one; `next` rejects with the call's failure, and gives undefined at its end. */
 export class Stream<Response> {
   readonly call: grpc.ClientReadableStream<unknown> | grpc.ClientDuplexStream<object, unknown>
   readonly #messages: Response[] = []
-  /** Set once the call has ended. It throws the call's failure, or returns undefined after a normal end. */
-  #end: (() => Response | undefined) | undefined
+  /** Set once the call has ended. */
+  #end: { readonly failure: Error | undefined } | undefined
   #wake: () => void = () => {}
 
   constructor(call: grpc.ClientReadableStream<unknown> | grpc.ClientDuplexStream<object, unknown>) {
@@ -265,8 +257,8 @@ export class Stream<Response> {
         this.#wake = resolve
       })
     }
-    const message = this.#messages.shift()
-    return message ?? this.#end?.()
+    if (this.#messages.length === 0 && this.#end?.failure) throw this.#end.failure
+    return this.#messages.shift()
   }
 
   /** Skips messages until one matches. */
@@ -286,13 +278,10 @@ export class Stream<Response> {
     this.call.cancel()
   }
 
-  #finish(failure: CallFailure | undefined): void {
+  #finish(failure: Error | undefined): void {
     // A failed call emits both `error` and `end`. The error takes precedence.
     setImmediate(() => {
-      this.#end ??= () => {
-        if (failure) throw failure
-        return undefined
-      }
+      this.#end ??= { failure }
       this.#wake()
     })
   }
@@ -321,15 +310,7 @@ export class SessionCall extends Stream<ServerFrame__Output> {
   }
 
   hello(instance: string, subscriptions: string[] = [], labels: Record<string, string> = {}): void {
-    const identity = {
-      cluster: 'push',
-      role: 'room',
-      instance,
-      incarnation: `${instance}-1`,
-      host: 'h',
-      pid: 1,
-      labels,
-    }
+    const identity = { ...room(instance, labels), host: 'h' }
     this.write({ hello: { protocol: 1, identity, subscriptions } })
   }
 }
