@@ -11,12 +11,9 @@ import (
 	"errors"
 	"log/slog"
 	"maps"
-	"os"
-	"os/signal"
 	"runtime"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"example.com/keeper/internal/fault"
@@ -152,41 +149,6 @@ func (k *Client) notJoined(last error) error {
 	return fault.Wrap(last, code, "no keeper at %s accepted this process: %s", strings.Join(k.settings.Endpoints, ","), cause.Message)
 }
 
-// Main joins, calls service, closes the client, and ends the program.
-//
-// SIGTERM and SIGINT cancel the context of service, which makes [Client.Run] drain. A second signal ends the program at once,
-// unless it comes within 500 ms: a wrapper may forward a signal that its whole group got.
-// The exit code is 0 if service returns nil, or the context's error after a signal. It is 2 for a wrong option or variable,
-// and 1 for any other error.
-//
-// A fenced process does not exit until a signal comes. If it exited, a supervisor would restart it, and the restarted
-// process would fence the newer one.
-func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, func() { time.AfterFunc(limits.SignalRepeat, stop) })
-	os.Exit(serve(ctx, service, with))
-}
-
-func serve(ctx context.Context, service func(context.Context, *Client) error, with []Option) (exitCode int) {
-	log, failure := applied(options{}, with).Log, 1
-	k, err := Join(ctx, with...)
-	if err == nil {
-		log, err = k.log, <-work.Start(func() error { return service(ctx, k) })
-		if k.Status().State == Fenced && errors.Is(err, ErrFenced) {
-			<-ctx.Done()
-		}
-		_ = k.Close()
-	} else if errors.Is(err, ErrInvalidArgument) {
-		failure = 2
-	}
-	// A cancellation that a signal caused is a clean exit.
-	if err == nil || ctx.Err() != nil && errors.Is(err, context.Canceled) {
-		return 0
-	}
-	logFailure(cmp.Or(log, slog.Default()), "the service failed", err)
-	return failure
-}
-
 func logFailure(log *slog.Logger, message string, err error, attributes ...any) {
 	attributes = append(attributes, "error", fault.TextOf(err))
 	if panicked, ok := err.(*work.Panic); ok {
@@ -231,6 +193,15 @@ func settle(groups ...*work.Group) (ended bool) {
 		ended = group.Wait(ctx) && ended
 	}
 	return ended
+}
+
+// mapped returns the results of fn for all items, in order. The result is never nil.
+func mapped[T, R any](items []T, fn func(T) R) []R {
+	results := make([]R, len(items))
+	for at, item := range items {
+		results[at] = fn(item)
+	}
+	return results
 }
 
 // Self is the identity of a process.

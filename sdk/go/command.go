@@ -199,11 +199,7 @@ func (h CommandHandle[Args, Result]) Send(
 	if err != nil {
 		return nil, err
 	}
-	answers := make([]Answer[Result], len(sent))
-	for at, one := range sent {
-		answers[at] = answerOf[Result](one)
-	}
-	return answers, nil
+	return mapped(sent, answerOf[Result]), nil
 }
 
 func answerOf[Result any](sent *pb.InstanceAnswer) Answer[Result] {

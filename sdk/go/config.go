@@ -143,11 +143,7 @@ func (k *Client) Snapshot() Snapshot { return k.configs.snapshot() }
 // OnChange calls fn once for each change set that changes any of the configs. changed has their names.
 // The rules of [Value.OnUpdate] apply.
 func (k *Client) OnChange(fn func(ctx context.Context, values Snapshot, changed []string) error, configs ...Watched) (remove func()) {
-	watchers := make([]*watcher, len(configs))
-	for at, config := range configs {
-		watchers[at] = config.watched()
-	}
-	return k.configs.listen(watchers, false, func(ctx context.Context, next, _ Snapshot, changed []string) error {
+	return k.configs.listen(mapped(configs, Watched.watched), false, func(ctx context.Context, next, _ Snapshot, changed []string) error {
 		return fn(ctx, next, changed)
 	})
 }

@@ -25,9 +25,7 @@ const noValue = "-"
 // ack answers a push. entries are the configs that the ack lists explicitly.
 func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason string, entries []*entry) {
 	ack := &pb.Ack{StoreEpoch: storeEpoch, Revision: revision, State: state, Reason: reason, AtUnixMs: uint64(time.Now().UnixMilli())}
-	for _, e := range entries {
-		ack.Configs = append(ack.Configs, e.describe(cmp.Or(e.held, e.stored)))
-	}
+	ack.Configs = mapped(entries, func(e *entry) *pb.HeldConfig { return e.describe(cmp.Or(e.held, e.stored)) })
 	if c.openPushes[revision] {
 		ack.State = ackReceived
 	}

@@ -260,10 +260,7 @@ func (c *configs) run(l *listener) {
 		c.finish(l, "", len(l.changed) > 0)
 		return
 	}
-	var names []string
-	for _, w := range l.changed {
-		names = append(names, w.name)
-	}
+	names := mapped(l.changed, func(w *watcher) string { return w.name })
 	ctx, cancel := context.WithCancelCause(c.k.ctx)
 	l.seen, l.cancel = l.own(next), cancel
 	call, given, reopened := l.call, slices.Clone(names), l.reopened

@@ -25,11 +25,7 @@ type change struct {
 }
 
 func entriesOf(changes []*change) []*entry {
-	entries := make([]*entry, len(changes))
-	for at, one := range changes {
-		entries[at] = one.entry
-	}
-	return entries
+	return mapped(changes, func(one *change) *entry { return one.entry })
 }
 
 func (c *configs) chunk(chunk *pb.PushChunk) error {

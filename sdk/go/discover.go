@@ -111,22 +111,12 @@ func (p *Peers) Holder(slot int) (Instance, bool) {
 // All returns the instances in every state, by name. A caller that must reach draining instances needs it, because no
 // other method gives them.
 func (p *Peers) All() []Instance {
-	all := p.view().all
-	instances := make([]Instance, len(all))
-	for at, one := range all {
-		instances[at] = one.Instance
-	}
-	return instances
+	return mapped(p.view().all, func(one *listed) Instance { return one.Instance })
 }
 
 // Choosable returns the instances that may be picked, sorted by name. Use it to write your own selection.
 func (p *Peers) Choosable() []Instance {
-	choosable := p.view().choosable
-	instances := make([]Instance, len(choosable))
-	for at, one := range choosable {
-		instances[at] = *one.Instance
-	}
-	return instances
+	return mapped(p.view().choosable, func(one candidate) Instance { return *one.Instance })
 }
 
 // Changed returns a channel that closes at the next change. Take it before you read the list, and no change is missed.

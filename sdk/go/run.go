@@ -1,7 +1,10 @@
 package keeper
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"log/slog"
 	"os"
 	"os/signal"
 	"sync"
@@ -147,4 +150,39 @@ func (p *progress) reset() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.share = 0
+}
+
+// Main joins, calls service, closes the client, and ends the program.
+//
+// SIGTERM and SIGINT cancel the context of service, which makes [Client.Run] drain. A second signal ends the program at once,
+// unless it comes within 500 ms: a wrapper may forward a signal that its whole group got.
+// The exit code is 0 if service returns nil, or the context's error after a signal. It is 2 for a wrong option or variable,
+// and 1 for any other error.
+//
+// A fenced process does not exit until a signal comes. If it exited, a supervisor would restart it, and the restarted
+// process would fence the newer one.
+func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, func() { time.AfterFunc(limits.SignalRepeat, stop) })
+	os.Exit(serve(ctx, service, with))
+}
+
+func serve(ctx context.Context, service func(context.Context, *Client) error, with []Option) (exitCode int) {
+	log, failure := applied(options{}, with).Log, 1
+	k, err := Join(ctx, with...)
+	if err == nil {
+		log, err = k.log, <-work.Start(func() error { return service(ctx, k) })
+		if k.Status().State == Fenced && errors.Is(err, ErrFenced) {
+			<-ctx.Done()
+		}
+		_ = k.Close()
+	} else if errors.Is(err, ErrInvalidArgument) {
+		failure = 2
+	}
+	// A cancellation that a signal caused is a clean exit.
+	if err == nil || ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		return 0
+	}
+	logFailure(cmp.Or(log, slog.Default()), "the service failed", err)
+	return failure
 }
