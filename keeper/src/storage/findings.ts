@@ -44,8 +44,7 @@ export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise
   const lostFlush = !damage && read.manifest.number < mark.flush.number
   const notes = lostFlush ? [`flush ${mark.flush.number} was lost; the log still has its entries`] : []
   // The log and the mark each store a head. The one with the higher sequence has the current hard state.
-  const newest = (log.head?.sequence ?? 0) > mark.head.sequence ? log.head : mark.head
-  const { hardState } = newest ?? mark.head
+  const { hardState } = log.head && log.head.sequence > mark.head.sequence ? log.head : mark.head
   return {
     mark,
     slot,

@@ -76,10 +76,7 @@ async function greatestGeneration(db: RawDb): Promise<number> {
 export type KeyAndValue = { key: Uint8Array; value: Uint8Array }
 
 /** What one scan of the records finds besides damage. */
-interface Scanned {
-  readonly sums: RecordSums
-  readonly kept: KeyAndValue[]
-}
+type Scanned = Pick<FoundState, 'sums'> & { readonly kept: KeyAndValue[] }
 
 async function newestManifests(db: RawDb): Promise<KeyAndValue[]> {
   const found: KeyAndValue[] = []

@@ -10,6 +10,8 @@ import type { Append, DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, S
 
 type RecordStream = AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 
+type Parts = Readonly<{ clock: Clock; logger: Logger; guard: SpaceGuard }>
+
 /** An unacknowledged write, which may have to be retried. */
 interface PendingWrite {
   /** Set if the write is an append. */
@@ -53,7 +55,7 @@ class ReopeningDisk implements MemberDisk {
   readonly reader: StateReader
   readonly #raw: RawDisk
   readonly #options: OpenOptions
-  readonly #parts: { readonly clock: Clock; readonly logger: Logger; readonly guard: SpaceGuard }
+  readonly #parts: Parts
   #disk: MemberDisk
   /** Unacknowledged writes, in order of arrival. */
   readonly #pending = new Set<PendingWrite>()
@@ -68,12 +70,7 @@ class ReopeningDisk implements MemberDisk {
   #last: { index: number; term: number } | undefined
   #term = 0
 
-  constructor(
-    raw: RawDisk,
-    options: OpenOptions,
-    disk: MemberDisk,
-    parts: { clock: Clock; logger: Logger; guard: SpaceGuard },
-  ) {
+  constructor(raw: RawDisk, options: OpenOptions, disk: MemberDisk, parts: Parts) {
     this.recovered = disk.recovered
     this.#raw = raw
     // Drop `keep`, because the store is not reloaded after a reopen.

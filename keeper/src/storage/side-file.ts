@@ -57,27 +57,26 @@ const garbage = (why: string): KeeperError =>
       'Remove the data folder and let the member join again, or restore a snapshot',
   )
 
+/** Gives the unchecked fields of a JSON value. Only an object has any. */
+const fieldsOf = <T>(value: unknown): Partial<Record<keyof T, unknown>> => value ?? {}
+
 function isForming(value: unknown): value is Forming['forming'] {
-  if (typeof value !== 'object' || value === null) return false
-  const { folder, memberName } = value as Partial<Record<keyof Forming['forming'], unknown>>
+  const { folder, memberName } = fieldsOf<Forming['forming']>(value)
   return typeof folder === 'string' && typeof memberName === 'string'
 }
 
 function isHome(value: unknown): value is Home {
-  if (typeof value !== 'object' || value === null) return false
-  const { folder, founders } = value as Partial<Record<keyof Home, unknown>>
+  const { folder, founders } = fieldsOf<Home>(value)
   return typeof folder === 'string' && Array.isArray(founders) && founders.every(isFounder)
 }
 
 function isFounder(value: unknown): value is StoredFounder {
-  if (typeof value !== 'object' || value === null) return false
-  const { id, name, peer, folder } = value as Partial<Record<keyof StoredFounder, unknown>>
+  const { id, name, peer, folder } = fieldsOf<StoredFounder>(value)
   return Number.isSafeInteger(id) && [name, peer, folder].every((one) => typeof one === 'string')
 }
 
 function isIdentity(value: unknown): value is MemberIdentity {
-  if (typeof value !== 'object' || value === null) return false
-  const { clusterId, memberId, memberName, storeEpoch } = value as Partial<Record<keyof MemberIdentity, unknown>>
+  const { clusterId, memberId, memberName, storeEpoch } = fieldsOf<MemberIdentity>(value)
   return (
     typeof clusterId === 'string' &&
     typeof memberName === 'string' &&

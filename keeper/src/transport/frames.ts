@@ -25,12 +25,12 @@ export const frameKinds = [
 export type PeerFrameKind = (typeof frameKinds)[number]
 
 /** The header's size: 8 bytes for length and CRC, and 1 for the kind. */
-const HEADER = 9
+export const frameHeaderBytes = 9
 const numbers = new Map(frameKinds.map((kind, at) => [kind, at]))
 
 export function frame(kind: PeerFrameKind, body: Uint8Array): Buffer {
-  const bytes = Buffer.allocUnsafe(HEADER + body.length)
-  bytes.set(body, HEADER)
+  const bytes = Buffer.allocUnsafe(frameHeaderBytes + body.length)
+  bytes.set(body, frameHeaderBytes)
   return sealFrame(bytes, kind)
 }
 
@@ -41,8 +41,6 @@ export function sealFrame(bytes: Buffer, kind: PeerFrameKind): Buffer {
   bytes.writeUInt32LE(crc32(bytes.subarray(8)), 4)
   return bytes
 }
-
-export const frameHeaderBytes = HEADER
 
 export interface PeerFrame {
   readonly kind: PeerFrameKind
@@ -73,7 +71,7 @@ export class FrameReader {
     if (this.#frameBytes === 0) {
       if (this.#bufferedBytes < 4) return undefined
       this.#frameBytes = 8 + this.#join(4).readUInt32LE(0)
-      if (this.#frameBytes < HEADER) throw new KeeperError('E_FRAME_GARBAGE', 'a frame without a kind')
+      if (this.#frameBytes < frameHeaderBytes) throw new KeeperError('E_FRAME_GARBAGE', 'a frame without a kind')
       if (this.#frameBytes - 8 > this.bytesMax)
         throw new KeeperError('E_TOO_LARGE', `a frame of ${this.#frameBytes - 8} bytes; ${this.bytesMax} at most`)
     }
@@ -107,5 +105,5 @@ function unsealed(bytes: Buffer): PeerFrame {
     throw new KeeperError('E_FRAME_GARBAGE', 'the checksum of a frame does not match')
   const kind = frameKinds[bytes[8] as number]
   if (!kind) throw new KeeperError('E_FRAME_GARBAGE', `frame of unknown kind ${bytes[8]}`)
-  return { kind, body: bytes.subarray(HEADER) }
+  return { kind, body: bytes.subarray(frameHeaderBytes) }
 }

@@ -25,23 +25,14 @@ export class Inbound {
     this.#parts = parts
   }
 
-  /** The id of the sender's data folder. */
-  get folder(): string {
-    return this.#parts.hello.folder
-  }
-
-  /** The id of the sender's process. */
-  get incarnation(): string {
-    return this.#parts.hello.incarnation
+  /** The hello with which the sender opened the stream. */
+  get hello(): Hello {
+    return this.#parts.hello
   }
 
   /** True if the stream had traffic within `peerAliveMs`. */
   get alive(): boolean {
     return this.#connection !== undefined && this.#connection.silentMs < limits.peerAliveMs
-  }
-
-  get address(): string {
-    return this.#parts.hello.address
   }
 
   attach(connection: PeerConnection): void {

@@ -3,7 +3,7 @@
 import type { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { ConfState, Entry, EntryType, Message, MessageType, Snapshot } from '../raft/types.js'
-import type { PeerMessage } from './types.js'
+import type { PeerMessage, PeerMessageOf } from './types.js'
 
 /** The Raft message types that cross the wire. Local types have no code. */
 const messageTypes: readonly MessageType[] = [
@@ -104,10 +104,9 @@ export function readRaftMessage(reader: ByteReader): Message {
 }
 
 type Kind = PeerMessage['kind']
-type Of<K extends Kind> = Extract<PeerMessage, { kind: K }>
 interface Codec<K extends Kind> {
-  write(writer: ByteWriter, message: Of<K>): void
-  read(reader: ByteReader): Of<K>
+  write(writer: ByteWriter, message: PeerMessageOf<K>): void
+  read(reader: ByteReader): PeerMessageOf<K>
 }
 
 const leases = (reader: ByteReader): bigint[] => readList(reader, 8, () => reader.int64())
@@ -116,7 +115,7 @@ function writeLeases(writer: ByteWriter, ids: readonly bigint[]): void {
   for (const id of ids) writer.int64(id)
 }
 
-type Renewal = Omit<Of<'renew'>, 'kind'>
+type Renewal = Omit<PeerMessageOf<'renew'>, 'kind'>
 
 function writeRenewal(writer: ByteWriter, { id, keyspace, leases: ids }: Renewal): void {
   writeLeases(writer.text(id).byte(keyspaces.indexOf(keyspace)), ids)
@@ -205,7 +204,7 @@ const kinds: readonly Kind[] = [
   'renewDelayed',
 ]
 
-export function writePeerMessage<K extends Kind>(writer: ByteWriter, message: Of<K>): void {
+export function writePeerMessage<K extends Kind>(writer: ByteWriter, message: PeerMessageOf<K>): void {
   writer.byte(kinds.indexOf(message.kind))
   const codec: Codec<K> = codecs[message.kind as K]
   codec.write(writer, message)

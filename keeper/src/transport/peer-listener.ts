@@ -169,12 +169,7 @@ function secureServer(tls: Certificates, onSocket: (socket: Socket) => void): Tl
 }
 
 function asListenError(error: NodeJS.ErrnoException, { host, port }: PeerListenerOptions): KeeperError {
-  if (error.code === 'EADDRINUSE')
-    return new KeeperError('E_ADDRESS_IN_USE', `peer port ${host}:${port} is taken`, {}, { cause: error })
-  return new KeeperError(
-    'E_INVALID_ARGUMENT',
-    `cannot listen on ${host}:${port}: ${error.message}`,
-    {},
-    { cause: error },
-  )
+  const isTaken = error.code === 'EADDRINUSE'
+  const message = isTaken ? `peer port ${host}:${port} is taken` : `cannot listen on ${host}:${port}: ${error.message}`
+  return new KeeperError(isTaken ? 'E_ADDRESS_IN_USE' : 'E_INVALID_ARGUMENT', message, {}, { cause: error })
 }

@@ -97,8 +97,7 @@ export class SnapshotSender {
       if (signal.aborted) throw new KeeperError('E_STOPPED', 'this keeper stops')
       const error = await this.#attempt()
       if (!error) return
-      if (!isTransient(error)) throw error
-      if (clock.monotonic() > deadline) throw error
+      if (!isTransient(error) || clock.monotonic() > deadline) throw error
       await delay(clock, limits.peerRedialMaxMs, signal).catch(() => {})
     }
   }

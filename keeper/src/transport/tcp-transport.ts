@@ -138,13 +138,11 @@ export class TcpTransport implements Transport {
     const outbound = new Outbound({
       clock,
       random,
-      dial: (signal) => {
-        const dialled = this.#dial(to, { purpose: 'messages' }, signal)
-        return dialled?.then(({ connection }) => {
+      dial: (signal) =>
+        this.#dial(to, { purpose: 'messages' }, signal)?.then(({ connection }) => {
           loggedCode = ''
           return connection
-        })
-      },
+        }),
       lost: () => this.#receiver?.connectionLost(to),
       unreachable: () => this.#receiver?.unreachable(to),
       refused: (error) => {
@@ -215,16 +213,16 @@ export class TcpTransport implements Transport {
     const refusal = this.#refusalOf(hello.from, hello)
     if (refusal) throw refusal
     const before = this.#inbound.get(hello.from)
-    if (before && before.folder !== hello.folder)
+    if (before && before.hello.folder !== hello.folder)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',
-        `${hello.name} is connected from ${before.address} already, with another data folder than the one at ${hello.address}`,
+        `${hello.name} is connected from ${before.hello.address} already, with another data folder than the one at ${hello.address}`,
       )
     // A new process of the member may take over only once the old process's stream has gone silent or closed.
-    if (before?.alive && before.incarnation !== hello.incarnation)
+    if (before?.alive && before.hello.incarnation !== hello.incarnation)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',
-        `${hello.name} is connected from ${before.address} already; the one at ${hello.address} is another process`,
+        `${hello.name} is connected from ${before.hello.address} already; the one at ${hello.address} is another process`,
       )
     this.#incarnations.see(hello)
     if (hello.address !== '') this.#announcedAddresses.set(hello.from, hello.address)

@@ -314,14 +314,12 @@ export class Session implements SessionLease {
 
   #heartbeatTimeoutMs(slowestMs: number): number {
     const hasPendingRequest = this.#deps.hasPendingRequest() && !this.#dialer.wasQueuedRecently
-    const hasOthers = this.#deps.endpoints.size > 1
-    const { count } = this.#silences
     return heartbeatTimeoutMs(this.#leaseState, {
       silenceMs: this.#silenceMs,
-      count,
+      count: this.#silences.count,
       slowestMs,
       hasPendingRequest,
-      hasOthers,
+      hasOthers: this.#deps.endpoints.size > 1,
     })
   }
 

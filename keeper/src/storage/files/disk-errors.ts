@@ -8,7 +8,7 @@ export function asDiskError(thrown: unknown, doing: string): KeeperError {
   if (thrown instanceof KeeperError) return thrown
   const cause = thrown instanceof Error ? thrown : new Error(String(thrown))
   const root = innermost(cause)
-  const code = codeOf(root)
+  const { code } = root
   const message = `${doing}: ${root.message}`
   if (code === 'LEVEL_LOCKED') return new KeeperError('E_DATA_LOCKED', message, {}, { cause })
   if (code === 'LEVEL_CORRUPTION' || (code === 'LEVEL_IO_ERROR' && lostFile.test(root.message)))
@@ -23,12 +23,8 @@ const lostFile = /No such file or directory|Invalid argument|cannot find the (?:
 const fullDisk = /No space left on device|Disk quota exceeded|not enough space on the disk/
 
 /** abstract-level wraps the reason why a database did not open. */
-function innermost(error: Error): Error {
-  return error.cause instanceof Error ? innermost(error.cause) : error
-}
-
-const codeOf = (error: Error): string | undefined =>
-  'code' in error && typeof error.code === 'string' ? error.code : undefined
+const innermost = (error: Error): NodeJS.ErrnoException =>
+  error.cause instanceof Error ? innermost(error.cause) : error
 
 /** Runs `work`, and converts its error to a KeeperError whose message begins with `doing`. */
 export async function guarded<T>(doing: string, work: () => Promise<T>): Promise<T> {

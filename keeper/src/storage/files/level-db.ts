@@ -79,16 +79,13 @@ export class LevelDb implements RawDb {
   batch(operations: Parameters<RawDb['batch']>[0], options: { sync: boolean }): Promise<void> {
     return guarded(`write ${this.#folder}`, () =>
       Symbol.asyncIterator in operations
-        ? this.#batchOfSlices(operations, options)
+        ? this.#batchOfSlices(operations, options.sync)
         : this.#db.batch(operations.map(operationOf), { sync: options.sync }),
     )
   }
 
   /** Adds each slice to a native batch as it arrives. */
-  async #batchOfSlices(
-    slices: AsyncIterable<readonly RawBatchOperation[]>,
-    { sync }: { sync: boolean },
-  ): Promise<void> {
+  async #batchOfSlices(slices: AsyncIterable<readonly RawBatchOperation[]>, sync: boolean): Promise<void> {
     const db = this.#db
     const batch = this.#batches.take(db)
     let bytes = 0

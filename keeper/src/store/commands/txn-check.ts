@@ -2,6 +2,7 @@
 
 import { invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { partitionPoint } from '../../base/partition-point.js'
 import { compareBytes, type KeyRange, keyRange } from '../keys/key-range.js'
 import { expectKey } from '../keys/keyspace.js'
 import type { Keyspace, Operation, Txn } from '../types.js'
@@ -141,14 +142,6 @@ class IntervalSet {
 
   /** The first range with `key` ≤ high. */
   #firstEndingFrom(key: Uint8Array): number {
-    let low = 0
-    let high = this.ranges.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      const end = (this.ranges[middle] as KeyRange).high
-      if (end !== undefined && compareBytes(end, key) < 0) low = middle + 1
-      else high = middle
-    }
-    return low
+    return partitionPoint(this.ranges, ({ high }) => high !== undefined && compareBytes(high, key) < 0)
   }
 }

@@ -4,6 +4,7 @@
  * here or on disk. `collector.ts` deletes history below `compacted`.
  */
 
+import { partitionPoint } from '../../base/partition-point.js'
 import { lazily } from '../pages/lazily.js'
 import { keyView } from '../pages/page.js'
 import { PagedMap } from '../pages/paged-map.js'
@@ -108,15 +109,8 @@ export class History {
   }
 
   #chunkOf(revision: number): HistoryChunk | undefined {
-    let [low, high] = [0, this.#chunks.length - 1]
-    while (low <= high) {
-      const middle = (low + high) >> 1
-      const chunk = this.#chunks[middle] as HistoryChunk
-      if (revision < chunk.first) high = middle - 1
-      else if (revision >= chunk.end) low = middle + 1
-      else return chunk
-    }
-    return undefined
+    const chunk = this.#chunks[partitionPoint(this.#chunks, ({ end }) => end <= revision)]
+    return chunk && chunk.first <= revision ? chunk : undefined
   }
 
   #index(most: number): PagedMap {

@@ -6,6 +6,7 @@
 import { RESTART_KEYS_MAX } from '@keeper/proto/wire'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { partitionPoint } from '../../../base/partition-point.js'
 import { syntaxOf } from '../../../compiler/formats/syntax.js'
 import { pathOf } from '../../../model/process.js'
 import { DEPLOYED_LABEL } from '../../../model/records/deploy.js'
@@ -21,32 +22,8 @@ import { failingSince, failureBeforeNext } from './earlier-failure.js'
 import type { Interest, Subscriber, SubscriberGroup } from './interest.js'
 import type { PushCache, PushNode } from './push-cache.js'
 import { shareOf } from './staggering.js'
+import { type PushSupport, unreadReasons, wouldRoundReason } from './support.js'
 import { dueTarget, lacks, type PushTarget, withAllStartOnly, withoutUnits, withReceipt } from './target.js'
-
-export interface PushSupport {
-  /** It can apply a delta to the value that it runs. */
-  readonly takesDeltas: boolean
-  /** It accepts the brief form, which has a short checksum instead of the hashes. */
-  readonly takesBrief: boolean
-  /** It would round an integer beyond 2^53, so it gets no value that has one. */
-  readonly roundsIntegers?: boolean
-  readonly takesSelectors?: boolean
-  /** It writes values to files, and so takes their spelling. */
-  readonly takesSpellings?: boolean
-  /** It decodes durations, and so takes the units of the schema. */
-  readonly takesUnits?: boolean
-  /** For an SDK that does not know start-only keys: finds those that differ between a value and a target. */
-  readonly findStartOnly?: ((hash: string, target: PushTarget) => readonly string[]) | undefined
-}
-
-/** Why a program needs a restart for a rendered file, by what runs it. */
-const unreadReasons = {
-  agent: 'nothing tells it of its new file; deploy.signal or deploy.onChange would',
-  exec: 'nothing tells it of its new file; --signal or --on-change of keeper exec would',
-} as const
-
-export const wouldRoundReason =
-  'it has an integer beyond 2^53, which this process would round: upgrade its @keeper/sdk, agent or keeper exec'
 
 export const outboxOf = ({ configs }: Session): Outbox | undefined => configs as Outbox | undefined
 
@@ -253,14 +230,7 @@ export class Outbox implements RowConfigs {
 
   /** Index of the first subscription whose name is not less. */
   #indexOf(name: string): number {
-    let low = 0
-    let high = this.subscriptions.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      if ((this.subscriptions[middle]?.interest.name ?? '') < name) low = middle + 1
-      else high = middle
-    }
-    return low
+    return partitionPoint(this.subscriptions, ({ interest }) => interest.name < name)
   }
 }
 

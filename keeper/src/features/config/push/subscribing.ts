@@ -9,8 +9,8 @@ import { statusOf } from '../../../session/wire/frames.js'
 import { checkConfigName } from '../../../session/wire/names.js'
 import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
-import type { Outbox } from './outbox.js'
-import { Subscription, wouldRoundReason } from './outbox.js'
+import { type Outbox, Subscription } from './outbox.js'
+import { wouldRoundReason } from './support.js'
 
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
