@@ -6,7 +6,7 @@ import { get } from 'node:http'
 import { get as getByTls } from 'node:https'
 import { createServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { TestAuthority } from '../harness/certificates.js'
 import { RunningCommand } from '../harness/running-command.js'
@@ -23,6 +23,8 @@ async function takenPort() {
   ends.push(async () => server.close())
   return port
 }
+
+const refusalOf = (port) => ({ code: 5, text: expect.stringContaining(`${port}: another program listens there`) })
 
 /** Resolves with the body, after the name of the certificate if there is one; or with the error's code. */
 const ask = (port, ca?) =>
@@ -147,25 +149,34 @@ describe.concurrent('after a refusal', () => {
 
   test('HAProxy is refused a taken port, however it is written', async ({ expect }) => {
     const { change, conf, request } = await haproxyScene(expect)
-    const taken = await takenPort()
+    const spellings = [
+      (port) => `:${port}`,
+      (port) => `ipv4@localhost:${port}`,
+      (port) => `tcp@127.0.0.1:${port}-${port}`,
+    ]
     const answers = await answersDuring(request, async () => {
-      for (const one of [`:${taken}`, `ipv4@localhost:${taken}`, `tcp@127.0.0.1:${taken}-${taken}`])
-        expect((await change(conf(` bind ${one}\n`))).text).toContain(`${taken}: another program listens there`)
-      expect(await change(conf(` bind 127.0.0.2:${taken}\n`))).toMatchObject({ code: 0 })
+      // Each has its own port, because the same failure as before is no evidence, and its wait lasts until the timeout.
+      for (const spell of spellings) {
+        const taken = await takenPort()
+        expect(await change(conf(` bind ${spell(taken)}\n`))).toMatchObject(refusalOf(taken))
+      }
+      expect(await change(conf(` bind 127.0.0.2:${await takenPort()}\n`))).toMatchObject({ code: 0 })
     })
     expect(answers).toEqual(['api'])
   })
 
   test('HAProxy is refused a taken port only in the lines that count for it', async ({ expect }) => {
     const { change, conf, request } = await haproxyScene(expect)
-    const taken = await takenPort()
-    const atSite = (name) => `.if streq("$SITE",${name})\n bind :${taken}\n.endif\n`
-    const peer = (name) => `peers p\n peer ${name} 127.0.0.1:${taken}\n`
-    const byVariable = `global\n setenv MORE ":${taken} name more"\nlisten more\n bind "$\{MORE[*]}"\n`
+    const atSite = (port, name = 'east') => `.if streq("$SITE",${name})\n bind :${port}\n.endif\n`
+    const peer = (port, name = 'me') => `peers p\n peer ${name} 127.0.0.1:${port}\n`
+    const byVariable = (port) => `global\n setenv MORE ":${port} name more"\nlisten more\n bind "$\{MORE[*]}"\n`
     const answers = await answersDuring(request, async () => {
-      expect(await change(conf(atSite('west') + peer('other')))).toMatchObject({ code: 0 })
-      for (const lines of [atSite('east'), peer('me'), byVariable])
-        expect((await change(conf(lines))).text).toContain(`${taken}: another program listens there`)
+      const ofOthers = await takenPort()
+      expect(await change(conf(atSite(ofOthers, 'west') + peer(ofOthers, 'other')))).toMatchObject({ code: 0 })
+      for (const linesFor of [atSite, peer, byVariable]) {
+        const taken = await takenPort()
+        expect(await change(conf(linesFor(taken)))).toMatchObject(refusalOf(taken))
+      }
     })
     expect(answers).toEqual(['api'])
   })
