@@ -27,7 +27,7 @@ export const controlCommand = (): Command =>
     .addCommand(
       switchCommand(
         'pause',
-        'Stop assigning slots, delivering events and firing schedules until `keeper control resume`',
+        'Stop slot assignments, placements, restarts, rollouts, take-backs, events and schedules until `keeper control resume`',
         ['control is paused: holders keep their slots; events wait', 'it stays so until `keeper control resume`'],
       ),
     )
