@@ -36,7 +36,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     await shop.open({
       ...shop.role('cart', { count: 3 }, { rollout: { steps: [1, 2], watch: '10m' } }),
       ...shop.role('stock'),
-      ...shop.role('login'),
+      ...shop.role('login', {}, { drain: '1s', stop: '1s' }),
       'shop/cart.yaml': 'pool: 10\n',
       'shop/stock.yaml': 'pool: 10\n',
       'shop/login.yaml': 'pool: 10\n',
