@@ -1,6 +1,6 @@
 /** The part of `limits` for controllers, transactions and record retention. */
 export const runtimeLimits = {
-  // Records that are no longer in use
+  // Unused records
   finalStatesKeptMax: 1_000, // final states of ended processes that no view lists
   finalStateKeptMs: 86_400_000, // time after which such a final state is deleted
   finalStatesMax: 10_000, // final states in all, with the silent and fenced processes that views list
