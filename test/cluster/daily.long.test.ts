@@ -313,11 +313,11 @@ test('after an undo, plan and apply say that the unchanged files are not live', 
   await writeFile(join(dir, 'undone/room.yaml'), 'max: 2\n')
   await run('apply', dir)
   await run('undo', 'undone/room')
-  for (const command of ['plan', 'apply'])
-    expect(await run(command, dir)).toMatchObject({
-      code: 0,
-      stderr: expect.stringMatching(/warning · undone.room is held, and its files are not live.*--release undone.room/),
-    })
+  for (const command of ['plan', 'apply']) {
+    const { code, stdout, stderr } = await run(command, dir)
+    expect([code, stdout + stderr]).toEqual([4, expect.stringMatching(/held.*undone.room stays as it is/)])
+    expect(stdout + stderr).toContain('--release undone/room')
+  }
   for (const command of ['plan', 'apply']) {
     const { stdout } = await run(command, dir, '--output', 'json')
     expect(stdout, 'scripts get the same lines as before').not.toContain('source/differs')
@@ -329,15 +329,18 @@ test('after an undo, plan and apply say that the unchanged files are not live', 
 test.each([
   ['undo', []],
   ['rollback', ['--to', '~1']],
-])('after %s, --wait fails for a rerun of that change, and passes for another', async (action, flags) => {
+])('after %s, --wait fails until the files lack that change, and publishes the others', async (action, flags) => {
   const name = `rerun-${action}`
   const apply = async (file, text) => run('apply', await directory(name, { [`${name}/${file}.yaml`]: text }), '--wait')
   await apply('room', 'max: 1\n')
   await apply('room', 'max: 2\n')
   await run(action, `${name}/room`, ...flags)
-  expect(await apply('room', 'max: 2\n')).toMatchObject({ code: 4, stderr: expect.stringContaining('was taken back') })
+  const held = { code: 4, stderr: expect.stringContaining(`${name}/room stays as it is (E_HELD)`) }
+  expect(await apply('room', 'max: 2\n')).toMatchObject(held)
   if (action === 'undo')
     expect(await run('undo', `${name}/room`)).toMatchObject({ code: 1, stderr: expect.stringContaining('--yes') })
-  expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
-  expect(await apply('gate', 'max: 1\n')).toMatchObject({ code: 0 })
+  expect(await apply('gate', 'max: 1\n')).toMatchObject(held)
+  expect((await run('get', `${name}/gate`)).stdout).toBe('{"max":1}\n')
+  expect(await apply('gate', 'max: 1\n')).toMatchObject(held)
+  expect(await apply('room', 'max: 1\n')).toMatchObject({ code: 0 })
 })

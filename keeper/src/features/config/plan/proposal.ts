@@ -28,7 +28,7 @@ type Digests = SourceRecord['published']
 
 export interface Proposal extends Pick<PublishedTree, 'tree' | 'adopted'> {
   readonly drafts: readonly ConfigDraft[]
-  /** Configs with changed files that stay unchanged because of a hold. */
+  /** The configs in which a hold keeps a change of the files from being live: a new one, or one that was taken back. */
   readonly held: readonly HeldName[]
   readonly heldDrafts: readonly ConfigDraft[]
   readonly files: FilesState
@@ -89,16 +89,21 @@ export function propose(
   const compared = restorable ? [...holdOf.keys()] : names
   const adopted = claimed.filter((name) => !written.has(name) && !stays(name))
   const wantedNames = wanted.map(({ record }) => record.name)
+  const differing = compared.filter((name) => !written.has(name) && differs(name))
+  const waiting = heldDrafts.map(({ record }) => record.name)
+  const undone = differing.filter(
+    (name) => holdOf.has(name) && view.hold(holdOf.get(name) ?? name)?.record.action !== 'edit',
+  )
   return {
     drafts,
     heldDrafts,
-    held: heldDrafts.flatMap(({ record: { name } }) => heldName(view, name, holdOf.get(name) ?? name)),
+    held: [...new Set([...waiting, ...undone])].flatMap((name) => heldName(view, name, holdOf.get(name) ?? name)),
     files: {
-      differing: compared.filter((name) => !written.has(name) && differs(name)),
+      differing,
       released,
       ...forPeople,
       ...(leftOut.size > 0 && { leftOut: [...leftOut] }),
-      ...(heldDrafts.length > 0 && { waiting: heldDrafts.map(({ record }) => record.name) }),
+      ...(waiting.length > 0 && { waiting }),
       restored: claimed.filter((name) => written.has(name) && !isChanged(name) && !freed.has(name)),
     },
     published: Object.fromEntries([

@@ -1,16 +1,14 @@
-/** Finds a change that was already taken back, so that a repeated `undo` or `apply` notices it. */
+/** Finds a change that was already taken back, so that a repeated `undo` notices it. */
 
-import { briefList } from '../../../base/brief-list.js'
-import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { isBy } from '../../../model/records/access.js'
 import { type ChangeSetRecord, KEEPER_AUTHOR } from '../../../model/records/config.js'
 import type { TimelineEntry } from '../../../model/records.js'
-import { isFromFiles, sourceParts } from '../../../model/sources.js'
+import { isFromFiles } from '../../../model/sources.js'
 import { isWaveId } from '../../../model/waves.js'
 import { valuesOf } from '../records/digest.js'
-import type { PublishResult, PublishView } from '../types.js'
-import { type ChangeHistory, isUndo, type KnownChangeSet, knownChangeSets, namesOf } from './find-change-set.js'
+import type { PublishView } from '../types.js'
+import { type ChangeHistory, isUndo, type KnownChangeSet, knownChangeSets } from './find-change-set.js'
 
 interface Undoer {
   readonly author: string
@@ -62,24 +60,4 @@ export function revertedRevisions(view: PublishView, name: string): Set<number> 
       return before < 0 ? [] : revisions.slice(before + 1, at)
     }),
   )
-}
-
-/** E_HELD for a publish that changed nothing, because an undo or a rollback holds the source's last change. */
-export function rerunRefusal(
-  view: PublishView,
-  source: string,
-  { deltas, files }: PublishResult,
-): KeeperError | undefined {
-  if (deltas.length > 0 || !files) return undefined
-  const held = files.differing.filter((name) => view.hold(name) && view.hold(name)?.record.action !== 'edit')
-  if (held.length === 0) return undefined
-  const last = view
-    .changeSets(limits.undoChangeSetsMax)
-    .find(({ record }) => isFromFiles(record) && sourceParts(record.source).name === source)
-  const published = new Set(last && namesOf(last.record))
-  const names = held.filter((name) => published.has(name))
-  if (names.length === 0) return undefined
-  const advice = files.advice ? `; ${files.advice}` : ''
-  const message = `the files are not live: their change of ${briefList(names)} was taken back${advice}`
-  return new KeeperError('E_HELD', message, { names: names.slice(0, 100) })
 }

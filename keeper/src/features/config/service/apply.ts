@@ -9,19 +9,18 @@ import type {
   Diagnostic as WireDiagnostic,
   PublishResult as WirePublishResult,
 } from '@keeper/proto'
+import { briefList } from '../../../base/brief-list.js'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { CompileOutput, Diagnostic } from '../../../compiler/types.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
 import { reasonFor } from '../../../model/revert-reasons.js'
-
 import { type Rollout, readRollout } from '../../../model/rollout/record.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
 import { driftDiagnostics } from '../plan/drift.js'
-import { rerunRefusal } from '../plan/went-back.js'
 import { viewOf } from '../records/view.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerView } from './ledger-view.js'
@@ -94,14 +93,16 @@ async function publish(
     checkCluster(header, context.member.status().identity.clusterId)
     const result = await context.publisher.publish({ ...request, ...(seen && { seen }) })
     const view = viewOf(context.member.store, header.namespace || DEFAULT_NAMESPACE)
-    const rerun = rerunRefusal(view, request.source, result)
-    const undone = header.dryRun ? undefined : rerun
-    // Changed files of a held config are no refusal on the wire, because released clients read them from `held`.
-    if (undone && result.held?.length) await context.publisher.noteRefusal({ ...request, request: undefined }, undone)
-    else if (undone && header.refuseUndone) throw undone
+    const held = result.held ?? []
+    const undone = held.filter(({ action }) => action !== 'edit').map(({ name }) => name)
+    // The author's next `undo` finds this entry, and asks before it goes further back.
+    if (undone.length > 0 && result.deltas.length === 0 && !header.dryRun) {
+      const refusal = new KeeperError('E_HELD', `its change of ${briefList(undone)} was taken back`)
+      await context.publisher.noteRefusal({ ...request, request: undefined }, refusal)
+    }
     const drift = header.reportDrift ? driftDiagnostics(view, result) : []
     const wire = await wireResult({ ...result, diagnostics: [...result.diagnostics, ...drift] }, caller.rights)
-    return { ...wire, waiting: [...(result.files?.waiting ?? []), ...((rerun?.details.names as string[]) ?? [])] }
+    return { ...wire, waiting: [...new Set([...(result.files?.waiting ?? []), ...undone])] }
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const unseen = wireUnseen([error])
