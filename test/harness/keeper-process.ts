@@ -94,7 +94,7 @@ export class KeeperProcess {
   /** As `kill`, for a keeper that runs below a tracer, which would leave it behind. */
   async killTraced(signal: NodeJS.Signals): Promise<void> {
     const children = await readFile(`/proc/${this.pid}/task/${this.pid}/children`, 'utf8')
-    for (const child of children.trim().split(' ')) process.kill(Number(child), signal)
+    for (const child of children.match(/\d+/g) ?? []) process.kill(Number(child), signal)
     await this.ended()
   }
 
