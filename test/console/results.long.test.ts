@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises'
+import { rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
@@ -44,6 +44,9 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
       'shop/edge@zone=bj.yaml': 'pool: 20\nport: 81\n',
       'shop/edge@zone=sh.yaml': 'port: 82\n',
       'billing/rates.yaml': 'a: 1\n',
+      'mail/both.yaml': 'port: 80\n',
+      'mail/both@role=out.yaml': 'port: 83\n',
+      '_keeper/settings.yaml': 'audiences:\n  mail/both: { cluster: mail, role: [in, out] }\n',
     })
     const common = { cluster: 'shop', role: 'edge', token: shop.tokens.ops, stateDir: false, ttlMs: 300_000 }
     const endpoints = [shop.deployment.cluster.process('n1').endpoint]
@@ -90,19 +93,29 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('what the console
     expect(await shop.command('undo', 'shop/edge', '--wait')).toContain('40/40 applied, 20 unchanged')
   })
 
-  test('a wait counts the processes that its plan counted, also when an overlay is removed', async () => {
+  test('a wait counts the processes that its plan counted, also when an overlay is moved or removed', async () => {
     await shop.command('release', 'shop/edge')
     const overlay = { 'shop/edge@instance=edge-30.yaml': 'pool: 12\n' }
     const folder = await writeTree(join(shop.deployment.folder, 'config'), overlay)
     const apply = () => shop.command('apply', folder, '--source', 'ci', '--wait', '1')
     expect(await apply()).toContain('1/1 applied, 59 unchanged')
-    await rm(join(folder, Object.keys(overlay)[0]))
+    const moved = join(folder, 'shop/edge@instance=edge-31.yaml')
+    await rename(join(folder, Object.keys(overlay)[0]), moved)
+    expect(await shop.command('apply', folder, '--source', 'ci', '--wait')).toContain('2/2 applied, 58 unchanged')
+    await rm(moved)
     expect(await apply()).toContain('1/1 applied, 59 unchanged')
   })
 
   test('the value "as seen by" a label is that of its overlay', async () => {
     await oncall.go('config/shop/edge?as=zone%3Dbj')
     await oncall.shows(/port81.*edge@zone=bj/, 'tr')
+  })
+
+  test('"as seen by" does not choose among the roles of an audience', async () => {
+    await oncall.go('config/mail/both?as=zone%3Dbj')
+    await oncall.shows('it is for cluster=mail role=in|out')
+    await oncall.go('config/mail/both?as=role%3Dout')
+    await oncall.shows(/port83/, 'tr')
   })
 
   test('a rollback is refused after a publish that its preview did not show, and is previewed again', async () => {

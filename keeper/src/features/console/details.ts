@@ -56,14 +56,11 @@ async function value({ client, query }: RequestContext<'value'>): Promise<Detail
   // `as` is either labels, such as `zone=bj`, or an instance name.
   const { as = '' } = query
   const name = required(query, 'name')
-  // Labels add to those of the config's audience, so that `zone=bj` alone selects an overlay.
+  // Labels add to those that the config's audience fixes, so that `zone=bj` alone selects an overlay.
   const withAudience = async (): Promise<Record<string, string>> => {
     const { configs } = await client.call('configs', 'List', { prefix: name, orOld: true })
     const audience = Object.entries(configs.find((one) => one.name === name)?.audience ?? {})
-    return {
-      ...Object.fromEntries(audience.map(([label, values]) => [label, values.split('|')[0] ?? ''])),
-      ...parseLabels('as', as),
-    }
+    return { ...Object.fromEntries(audience.filter(([, values]) => !values.includes('|'))), ...parseLabels('as', as) }
   }
   const viewer = as.includes('=') ? { asLabels: await withAudience() } : { asInstance: as }
   const { revision, values } = await client.call('changes', 'Explain', {

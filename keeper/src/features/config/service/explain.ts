@@ -10,6 +10,7 @@ import { parseExact, plainJson } from '@keeper/proto/wire'
 import { decodeText } from '../../../base/codec.js'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { audienceText } from '../../../compiler/overlays/audience.js'
 import {
   type ExplainSource,
   type Explanation,
@@ -39,7 +40,10 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const live = desiredConfig(store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (labels && !inAudience(live.record.audience, labels))
-    throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)
+    throw new KeeperError(
+      'E_NOT_IN_AUDIENCE',
+      `${name} is not meant for a process with these labels: it is for ${audienceText(live.record.audience)}`,
+    )
   if (pointer !== '' && !pointer.startsWith('/'))
     throw invalidArgument(`a pointer begins with a slash, e.g. ${name}#/${pointer}`)
   const variant = labels ? variantFor(live.record, labels) : live.record.variants[0]
