@@ -16,3 +16,12 @@ export function reasonOf(thrown: unknown): string {
   // `fetch` only says "fetch failed", and has the real reason in `cause`.
   return thrown instanceof TypeError && thrown.cause ? reasonOf(thrown.cause) : thrown.message
 }
+
+/** The result of `work`, or undefined if it throws. */
+export function attempt<Result>(work: () => Result): Result | undefined {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}

@@ -2,6 +2,7 @@
 
 import { realpathSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { attempt } from '../errors.js'
 import type { Host } from '../host.js'
 import type { Launch, Saved } from '../state/saved-state.js'
 import { type FileLocks, RENDERED_BY_OTHERS } from './locks.js'
@@ -12,14 +13,8 @@ import { ownFileAdvice } from './shared-paths.js'
 export const filesOf = (launch: Launch): Record<string, string> =>
   Object.fromEntries(targetsOf(launch).map(({ file, written }) => [file, written]))
 
-function realOf(file: string): string {
-  try {
-    return join(realpathSync(dirname(file)), basename(file))
-  } catch {
-    // The write reports a folder that cannot be opened.
-    return file
-  }
-}
+/** The write reports a folder that cannot be opened. */
+const realOf = (file: string): string => attempt(() => join(realpathSync(dirname(file)), basename(file))) ?? file
 
 /** Makes the instance the owner of the files of `launch`. Rejects if one of them has another owner. */
 export async function claimFiles(host: Host, saved: Saved, launch: Launch, locks: FileLocks): Promise<void> {

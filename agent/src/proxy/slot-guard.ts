@@ -7,6 +7,7 @@ import { constants, existsSync, readFileSync, rmSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { ProgramLink, SlotHolding } from '@keeper/sdk'
+import { attempt } from '../errors.js'
 import type { Host } from '../host.js'
 import { needsProxy } from '../launch/launch.js'
 import { limits } from '../limits.js'
@@ -60,13 +61,8 @@ interface SlotFile {
   readonly uptimeMs: number
 }
 
-function readSlotFile(folder: string): SlotFile | undefined {
-  try {
-    return JSON.parse(readFileSync(join(folder, 'slot'), 'utf8').split('\n')[1] ?? '')
-  } catch {
-    return undefined
-  }
-}
+const readSlotFile = (folder: string): SlotFile | undefined =>
+  attempt(() => JSON.parse(readFileSync(join(folder, 'slot'), 'utf8').split('\n')[1] ?? ''))
 
 /** The slot file, if it was written for this very process. */
 function slotFileOf({ id, launch }: Started): SlotFile | undefined {

@@ -6,6 +6,7 @@
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { attempt } from '../errors.js'
 
 /** The `startTicks` of a process that does not exist. */
 export const NO_START_TICKS = -1
@@ -97,13 +98,7 @@ export function isAlive(id: ProcessId): boolean {
 export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
 
 /** Sends a signal; 0 only tests for the process. Returns false if it is gone, or this user may not signal it. */
-export function signal(pid: number, name: string | 0): boolean {
-  try {
-    return process.kill(pid, name)
-  } catch {
-    return false
-  }
-}
+export const signal = (pid: number, name: string | 0): boolean => attempt(() => process.kill(pid, name)) ?? false
 
 /** Lists all pids except 1 and this process's own. */
 export function otherPids(): number[] {

@@ -4,6 +4,7 @@ import { readdirSync, readlinkSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { SocketAddress } from 'node:net'
 import { endianness } from 'node:os'
+import { attempt } from '../errors.js'
 import { limits } from '../limits.js'
 
 const LISTEN = '0A'
@@ -54,13 +55,7 @@ export function recentListeners(ageMs: number): Promise<TcpListener[]> {
 }
 
 /** What a descriptor refers to, such as `socket:[4711]`; '' if it is closed or hidden. */
-function targetOf(link: string): string {
-  try {
-    return readlinkSync(link)
-  } catch {
-    return ''
-  }
-}
+const targetOf = (link: string): string => attempt(() => readlinkSync(link)) ?? ''
 
 /** The first descriptors of a process that are sockets. A server opens its listeners before its connections. */
 function socketsOf(pid: number): Map<string, string> {

@@ -42,13 +42,7 @@ export class ByteWriter {
     if (!Number.isSafeInteger(value) || value < 0)
       throw new KeeperError('E_INTERNAL', `not an unsigned safe integer: ${value}`)
     this.#reserve(8)
-    let rest = value
-    // Division, not a shift, because JavaScript's bit operators cut a number to 32 bits.
-    while (rest >= 0x80) {
-      this.#bytes[this.#length++] = (rest % 128) | 0x80
-      rest = Math.floor(rest / 128)
-    }
-    this.#bytes[this.#length++] = rest
+    this.#length = writeUint(this.#bytes, this.#length, value)
     return this
   }
 
@@ -231,3 +225,19 @@ export const decodeText = (bytes: Uint8Array): string => asBuffer(bytes).toStrin
 /** Shares the memory of `bytes`. */
 export const asBuffer = (bytes: Uint8Array): Buffer =>
   Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+
+/** The bytes of `value` as a varint (LEB128). */
+export function uintSize(value: number): number {
+  let size = 1
+  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 128)) size++
+  return size
+}
+
+/** Writes a varint, and returns the offset after it. It divides, because a shift would cut the number to 32 bits. */
+export function writeUint(bytes: Uint8Array, at: number, value: number): number {
+  let to = at
+  let rest = value
+  for (; rest >= 0x80; rest = Math.floor(rest / 128)) bytes[to++] = (rest % 128) | 0x80
+  bytes[to++] = rest
+  return to
+}

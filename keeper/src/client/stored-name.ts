@@ -1,8 +1,9 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ConfigSummary__Output } from '@keeper/proto'
+import { ignoring } from '../base/attempt.js'
 import { briefList } from '../base/brief-list.js'
-import { asKeeperError, invalidArgument, KeeperError } from '../base/errors.js'
+import { invalidArgument, KeeperError } from '../base/errors.js'
 import { isOwnFile, plainName, qualifiedName, UNNAMED_SOURCE } from '../model/sources.js'
 import type { SitesFile } from './sites/file.js'
 import type { ClientContext } from './types.js'
@@ -71,10 +72,8 @@ function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
 /** Lists the readable configs whose name has this prefix. Empty for a client without the permission `read`. */
 async function readable(context: ClientContext, prefix: string): Promise<ConfigSummary__Output[]> {
   const { client, namespace } = context
-  try {
-    return (await client.call('configs', 'List', { namespace, prefix, orOld: true })).configs
-  } catch (thrown) {
-    if (asKeeperError(thrown).code === 'E_PERMISSION') return []
-    throw thrown
-  }
+  const listed = await client
+    .call('configs', 'List', { namespace, prefix, orOld: true })
+    .catch(ignoring('E_PERMISSION'))
+  return listed?.configs ?? []
 }

@@ -1,3 +1,4 @@
+import { ignoring } from '../base/attempt.js'
 import { asKeeperError } from '../base/errors.js'
 import { formatsIn } from '../compiler/source/named-formats.js'
 import { nameOf, settingsPath } from '../compiler/source/naming.js'
@@ -57,9 +58,7 @@ function configsOf(files: SourceTree['files']): Set<string> {
 }
 
 /** Ignores E_PERMISSION, because a publisher may lack the permission `read`. */
-function ignoreDenied(thrown: unknown): undefined {
-  if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
-}
+const ignoreDenied = ignoring('E_PERMISSION')
 
 export async function hasHolds({ client, namespace }: ClientContext): Promise<boolean> {
   const listed = await client.call('configs', 'List', { namespace }).catch(ignoreDenied)

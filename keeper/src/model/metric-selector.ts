@@ -2,6 +2,7 @@
 
 import type { LabelMatcher, MetricSelector } from '@keeper/proto'
 import { parser } from '@prometheus-io/lezer-promql'
+import { attempt } from '../base/attempt.js'
 import { getOrInsert } from '../base/maps.js'
 import type { RoleSpec } from './role.js'
 import { BUILT_IN_METRICS } from './samples.js'
@@ -17,7 +18,7 @@ const LIKE_REGEX = /\d\.[.*+]|\\d|\[\d|\w\|\w/
 /** Throws with a message for people. */
 export function parseMetricSelector(text: string): MetricSelector {
   if (PLAIN_NAME.test(text)) return { text, metric: text, matchers: [] }
-  const selector = treeOf(text)?.topNode.getChild('VectorSelector')
+  const selector = attempt(() => parser.configure({ strict: true }).parse(text))?.topNode.getChild('VectorSelector')
   const name = selector?.getChild('Identifier')
   const list = selector?.getChild('LabelMatchers')
   if (!name || list?.getChild('QuotedLabelMatcher') || list?.getChild('QuotedLabelName'))
@@ -34,14 +35,6 @@ export function parseMetricSelector(text: string): MetricSelector {
     return { label: textOf(node.getChild('LabelName')), value, isRegex, isNegated: operator.startsWith('!') }
   })
   return { text, metric: textOf(name), matchers }
-}
-
-function treeOf(text: string): ReturnType<typeof parser.parse> | undefined {
-  try {
-    return parser.configure({ strict: true }).parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 function unquoted(literal: string): string {
@@ -73,10 +66,4 @@ export function selectorsOf(role: RoleSpec): Selectors {
 }
 
 /** A role file from before role files had a schema may hold anything. */
-function parsedOrNone(text: string): MetricSelector[] {
-  try {
-    return [parseMetricSelector(text)]
-  } catch {
-    return []
-  }
-}
+const parsedOrNone = (text: string): MetricSelector[] => attempt(() => [parseMetricSelector(text)]) ?? []

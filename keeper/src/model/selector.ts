@@ -89,8 +89,9 @@ const invalidTarget = (target: string | Labels): KeeperError =>
     `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
   )
 
-/** `zone=sh,role=room`, as `parseLabels` reads it. */
-export const labelText = (labels: Labels): string =>
+/** `role=gate|room,zone=sh`, sorted by label. */
+export const labelText = (labels: Readonly<Record<string, string | readonly string[]>>): string =>
   Object.entries(labels)
-    .map(([label, value]) => `${label}=${value}`)
+    .map(([label, value]) => `${label}=${[value].flat().join('|')}`)
+    .sort()
     .join(',')

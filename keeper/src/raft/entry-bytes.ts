@@ -1,18 +1,12 @@
+import { uintSize } from '../base/codec.js'
 import type { Entry } from './types.js'
-
-/** Bytes of a varint (LEB128) of `value`. */
-function varintBytes(value: number): number {
-  let bytes = 1
-  for (let rest = value; rest >= 128; rest = Math.floor(rest / 128)) bytes++
-  return bytes
-}
 
 /** The size of an entry in etcd's raftpb encoding. The limits per message and per apply batch use this size. */
 export function entryBytes(entry: Entry): number {
   // Each protobuf field has a tag byte. The first 2 bytes are the tag and value of the entry's type.
-  const header = 2 + 1 + varintBytes(entry.term) + 1 + varintBytes(entry.index)
+  const header = 2 + 1 + uintSize(entry.term) + 1 + uintSize(entry.index)
   const length = entry.data.length
-  return length === 0 ? header : header + 1 + varintBytes(length) + length
+  return length === 0 ? header : header + 1 + uintSize(length) + length
 }
 
 export function entriesBytes(entries: readonly Entry[]): number {

@@ -1,28 +1,10 @@
-/** Encodes log entries and the head, which records where the log ends. Segment files and marks.ts share both. */
+/** Encodes the head, which records where the log ends. Segment files and marks.ts share it. */
 
 import type { ByteReader, ByteWriter } from '../base/codec.js'
-import { KeeperError } from '../base/errors.js'
-import type { Entry, EntryType, HardState } from '../raft/types.js'
-
-/** Types by their number on disk. */
-const entryTypes: readonly EntryType[] = ['normal', 'confChange', 'confChangeV2']
+import type { HardState } from '../raft/types.js'
 
 /** Upper bound on the encoded size of an entry without its data. */
 export const ENTRY_HEADER_BYTES = 24
-
-export function writeEntry(writer: ByteWriter, entry: Entry): ByteWriter {
-  const type = entryTypes.indexOf(entry.type)
-  return writer.uint(entry.term).uint(entry.index).byte(type).bytes(entry.data)
-}
-
-/** Throws E_CORRUPT. */
-export function readEntry(reader: ByteReader): Entry {
-  const term = reader.uint()
-  const index = reader.uint()
-  const type = entryTypes[reader.byte()]
-  if (!type) throw new KeeperError('E_CORRUPT', `entry ${index} has an unknown type`)
-  return { term, index, type, data: reader.bytes() }
-}
 
 /** The end of the log and the hard state. `sequence` counts synced appends. */
 export interface LogHead {

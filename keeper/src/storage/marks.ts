@@ -1,11 +1,13 @@
+import { attempt } from '../base/attempt.js'
 import { crc32 } from '../base/checksum.js'
 import { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
+import { readConfState, writeConfState } from '../raft/entry-codec.js'
 import type { ConfState, Entry } from '../raft/types.js'
 import { ENTRY_HEADER_BYTES, type LogHead, readHead, writeHead } from './log-records.js'
 import { RECORD_VERSION, unseal } from './record.js'
 import { readEntries } from './segment-records.js'
-import { emptyConfState, readConfState, writeConfState } from './state-records.js'
+import { emptyConfState } from './state-records.js'
 import { MARK_SLOT_BYTES, type RawDisk } from './types.js'
 
 /**
@@ -109,19 +111,9 @@ function readRedo(reader: ByteReader, outer: ByteReader, head: LogHead): Redo {
 
 /** The newest valid mark and its slot. A damaged slot is ignored, because a crash may have torn it. */
 export async function newestMark(raw: RawDisk): Promise<{ mark: Mark; slot: 0 | 1 } | undefined> {
-  const [first, second] = (await raw.readMarks()).map(decodeIfValid)
+  const [first, second] = (await raw.readMarks()).map((slot) => slot && attempt(() => decodeMark(slot), 'E_CORRUPT'))
   if (first && (!second || first.number > second.number)) return { mark: first, slot: 0 }
   return second && { mark: second, slot: 1 }
-}
-
-function decodeIfValid(slot: Uint8Array | undefined): Mark | undefined {
-  if (!slot) return undefined
-  try {
-    return decodeMark(slot)
-  } catch (thrown) {
-    if (thrown instanceof KeeperError && thrown.code === 'E_CORRUPT') return undefined
-    throw thrown
-  }
 }
 
 /** Writes marks one at a time, alternating the slots. Changes that arrive during a write share the next one. */

@@ -18,11 +18,13 @@
  * is in the head. So each byte is checksummed once, and every entry has a checksum that marks.ts and flushes can use.
  */
 
+import { attempt } from '../base/attempt.js'
 import { crc32 } from '../base/checksum.js'
 import { ByteReader, type ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
+import { readEntry, writeEntry } from '../raft/entry-codec.js'
 import type { Entry } from '../raft/types.js'
-import { ENTRY_HEADER_BYTES, type LogHead, readEntry, readHead, writeEntry, writeHead } from './log-records.js'
+import { ENTRY_HEADER_BYTES, type LogHead, readHead, writeHead } from './log-records.js'
 import { seal, unseal } from './record.js'
 
 export const SEGMENT_HEADER_BYTES = 64
@@ -164,11 +166,4 @@ export function readEntries(bytes: Uint8Array, count: number, chainBefore: numbe
   })
 }
 
-function unlessCorrupt<T>(read: () => T): T | undefined {
-  try {
-    return read()
-  } catch (thrown) {
-    if (thrown instanceof KeeperError && thrown.code === 'E_CORRUPT') return undefined
-    throw thrown
-  }
-}
+const unlessCorrupt = <T>(read: () => T): T | undefined => attempt(read, 'E_CORRUPT')

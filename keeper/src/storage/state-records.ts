@@ -10,6 +10,7 @@
  */
 
 import { asBuffer, ByteReader, ByteWriter } from '../base/codec.js'
+import { readConfState, writeConfState } from '../raft/entry-codec.js'
 import type { ConfState } from '../raft/types.js'
 import { seal, unseal } from './record.js'
 
@@ -97,25 +98,6 @@ export const generationRange = (from: number, to = from): { low: Buffer; high: B
   low: stateKey(from, new Uint8Array(0)),
   high: stateKey(to + 1, new Uint8Array(0)),
 })
-
-export function writeConfState(writer: ByteWriter, confState: ConfState): ByteWriter {
-  for (const ids of [confState.voters, confState.learners, confState.votersOutgoing, confState.learnersNext]) {
-    writer.uint(ids.length)
-    for (const id of ids) writer.uint(id)
-  }
-  return writer.boolean(confState.autoLeave)
-}
-
-export function readConfState(reader: ByteReader): ConfState {
-  const ids = () => Array.from({ length: reader.uint() }, () => reader.uint())
-  return {
-    voters: ids(),
-    learners: ids(),
-    votersOutgoing: ids(),
-    learnersNext: ids(),
-    autoLeave: reader.boolean(),
-  }
-}
 
 /** Encodes a manifest. The returned `sum` is the record's checksum (the next manifest's `link`), not `Manifest.sum`. */
 export function sealManifest(manifest: Manifest): { key: Buffer; record: Buffer; sum: number } {

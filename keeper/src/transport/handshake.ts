@@ -4,6 +4,7 @@
  * JSON, because they are rare and newer keepers may add fields.
  */
 
+import { attempt } from '../base/attempt.js'
 import { decodeText, encodeText } from '../base/codec.js'
 import { asKeeperError, isErrorCode, KeeperError } from '../base/errors.js'
 import type { MemberId } from '../raft/types.js'
@@ -111,12 +112,8 @@ const json = (value: object): Uint8Array => encodeText(JSON.stringify(value))
 
 /** Parses a JSON object. Throws E_FRAME_GARBAGE. */
 export function fields(body: Uint8Array): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse(decodeText(body))
-    if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
-  } catch {
-    // Reported below.
-  }
+  const value: unknown = attempt(() => JSON.parse(decodeText(body)))
+  if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
   throw garbage('body')
 }
 

@@ -2,7 +2,8 @@
 
 import type { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
-import type { ConfState, Entry, EntryType, Message, MessageType, Snapshot } from '../raft/types.js'
+import { readConfState, readEntry, writeConfState, writeEntry } from '../raft/entry-codec.js'
+import type { Message, MessageType, Snapshot } from '../raft/types.js'
 import type { PeerMessage, PeerMessageOf } from './types.js'
 
 /** The Raft message types that cross the wire. Local types have no code. */
@@ -22,35 +23,9 @@ const messageTypes: readonly MessageType[] = [
   'MsgPreVoteResp',
 ]
 const numberOfType = new Map(messageTypes.map((type, at) => [type, at]))
-const entryTypes: readonly EntryType[] = ['normal', 'confChange', 'confChangeV2']
 const keyspaces = ['user', 'system'] as const
 
 const flag = { reject: 1, context: 2, snapshot: 4 } as const
-
-function writeEntry(writer: ByteWriter, { term, index, type, data }: Entry): void {
-  writer.uint(term).uint(index).byte(entryTypes.indexOf(type)).bytes(data)
-}
-
-function readEntry(reader: ByteReader): Entry {
-  const term = reader.uint()
-  const index = reader.uint()
-  const type = entryTypes[reader.byte()]
-  if (!type) throw garbage('entry of an unknown type')
-  return { term, index, type, data: reader.bytes() }
-}
-
-function writeConfState(writer: ByteWriter, confState: ConfState): void {
-  for (const ids of [confState.voters, confState.learners, confState.votersOutgoing, confState.learnersNext]) {
-    writer.uint(ids.length)
-    for (const id of ids) writer.uint(id)
-  }
-  writer.boolean(confState.autoLeave)
-}
-
-function readConfState(reader: ByteReader): ConfState {
-  const ids = () => readList(reader, 1, () => reader.uint())
-  return { voters: ids(), learners: ids(), votersOutgoing: ids(), learnersNext: ids(), autoLeave: reader.boolean() }
-}
 
 function writeSnapshot(writer: ByteWriter, { index, term, confState }: Snapshot): void {
   writer.uint(index).uint(term)

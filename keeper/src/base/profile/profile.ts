@@ -54,8 +54,6 @@ export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, .
 
 /** Several profiles as one. */
 export interface AddedProfile extends Profile {
-  /** The sum of all stacks. */
-  readonly busyMs: number
   readonly profiles: number
 }
 
@@ -117,7 +115,6 @@ export function addProfiles(given: Iterable<Profile & { readonly profiles?: numb
     ...(mainPackage && { mainPackage }),
     ...(profiles[0]?.heap && { heap: true }),
     ...(profiles[0]?.kind && { kind: profiles[0].kind }),
-    busyMs: stacks.reduce((all, [, us]) => all + us, 0) / 1_000,
     profiles: sum((one) => one.profiles ?? 1),
   }
 }

@@ -71,7 +71,7 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   const others = named === base ? files.filter((file) => file !== base && !beside.includes(file)) : []
   if (to === undefined) {
     await output.raw(base.bytes)
-  } else if (await isFolder(to)) {
+  } else if ((await stat(to).catch(() => undefined))?.isDirectory()) {
     // Compare with the live values only if the folder already has the config, because that sends it to a keeper.
     const isSource = existsSync(join(to, base.path))
     const changed = await writeAll(context, to, files, options)
@@ -189,12 +189,6 @@ async function realParent(place: string): Promise<string> {
     if (found !== undefined) return found
   }
 }
-
-const isFolder = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  )
 
 /** Replaces a file atomically when its text differs, so that a watcher never reads half of it. */
 async function replace(path: string, bytes: Uint8Array): Promise<boolean> {

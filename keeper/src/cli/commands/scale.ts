@@ -1,5 +1,6 @@
 import { Command } from 'commander'
-import { asKeeperError, ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
+import { ignoring } from '../../base/attempt.js'
+import { ExitCode, invalidArgument, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { sendEdit } from '../../client/applying.js'
 import { authorOf } from '../../client/git/author.js'
@@ -67,11 +68,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
 async function fetchRoleFiles(context: Context, role: string): Promise<[LiveText, ...LiveText[]]> {
   if (!/^[^/]+\/[^/]+$/.test(role))
     throw invalidArgument(`role: expected cluster/role, such as push/room, got "${role}"`)
-  const files = await fetchFiles(context, [roleFileName(role)]).catch((thrown: unknown) => {
-    if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
-    return []
-  })
-  const [file, ...others] = files
+  const [file, ...others] = (await fetchFiles(context, [roleFileName(role)]).catch(ignoring('E_NOT_FOUND'))) ?? []
   if (!file) throw new KeeperError('E_NOT_FOUND', `${role} has no role file: \`keeper ps\` lists the roles`)
   return [file, ...others]
 }

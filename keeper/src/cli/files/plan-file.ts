@@ -49,11 +49,8 @@ export async function writePlanFile(path: string, { header, tree, directory, mad
 }
 
 /** `keeper apply` takes a file for a plan, and anything else for a directory. */
-export const isPlanFile = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (found) => found.isFile(),
-    () => false,
-  )
+export const isPlanFile = async (path: string): Promise<boolean> =>
+  (await stat(path).catch(() => undefined))?.isFile() === true
 
 /** Rejects with E_INVALID_ARGUMENT if the file is not a plan, is truncated or was modified. */
 export async function readPlanFile(path: string): Promise<PlanFile> {

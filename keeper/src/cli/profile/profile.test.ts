@@ -25,7 +25,8 @@ const other = { ...one, frames: [one.frames[1], one.frames[0]], stacks: [[[0, 1]
 
 test('profiles of several processes are added up by place; shares are of a core', () => {
   const all = addProfiles([one, other])
-  expect(all).toMatchObject({ samples: 194, durationMs: 4_000, busyMs: 2_000, pauseMs: 5 })
+  expect(all).toMatchObject({ samples: 194, durationMs: 4_000, pauseMs: 5 })
+  expect(all.stacks.reduce((sum, [, us]) => sum + us, 0)).toBe(2_000_000)
   expect(rankFunctions(all).map(({ name, self, total }) => [name, self, total])).toEqual([
     ['dear', 0.425, 0.425],
     ['</script><b>', 0.075, 0.075],

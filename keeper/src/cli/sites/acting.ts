@@ -1,5 +1,6 @@
 /** `keeper stop`, `start`, `restart` and `token revoke` with several sites. Only some sites may have the target. */
 
+import { ignoring } from '../../base/attempt.js'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import type { Site } from '../../client/sites/file.js'
 import type { SiteClient } from '../../client/sites/sites.js'
@@ -19,16 +20,11 @@ export interface Act {
 /** By site: the paths of the target's processes. */
 export type TargetsBySite = ReadonlyMap<Site, readonly string[] | KeeperError>
 
-/** Rethrows any error but that for a target which the site lacks. */
-function unlessAbsent(thrown: unknown): [] {
-  if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
-  return []
-}
-
 export const countAtEach = (
   several: Several,
   dryRun: (context: SiteClient) => Promise<string[]>,
-): Promise<TargetsBySite> => several.askEach((context) => dryRun(context).catch(unlessAbsent))
+): Promise<TargetsBySite> =>
+  several.askEach(async (context) => (await dryRun(context).catch(ignoring('E_NOT_FOUND'))) ?? [])
 
 /** Asks once for all sites, if they have more than one process together. */
 export async function confirmCounts(
@@ -72,7 +68,7 @@ export async function actEverywhere(
   const siteOption = ` --site ${several.nameOf()}${several.output.siteOption}`
   const runAt = async ({ output, ...context }: SiteContext): Promise<number> => {
     const code = await run(withOutput(context, { ...output, siteOption })).catch((thrown) => {
-      unlessAbsent(thrown)
+      if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
       lacking.add(context.site)
       if (output.json) output.value({ changed: false, state: 'absent' })
       else output.line(`has no ${target}`)

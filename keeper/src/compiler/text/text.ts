@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { attempt } from '../../base/attempt.js'
 import { limits } from '../../base/limits.js'
 import type { Issue } from './finding.js'
 
@@ -29,12 +30,8 @@ export function decodeSource(bytes: Uint8Array): Decoded {
   if (message) return { issue: { rule: 'text/utf8', message } }
   // UTF-16 shows in its byte order mark, or in the zero byte of a first character from ASCII.
   const encoding = /^(?:fffe|..00)/.test(head) ? 'utf-16le' : /^(?:feff|00)/.test(head) ? 'utf-16be' : 'utf-8'
-  let text: string
-  try {
-    text = new TextDecoder(encoding, { fatal: true }).decode(bytes)
-  } catch {
-    return { issue: invalidUtf8(bytes) }
-  }
+  const text = attempt(() => new TextDecoder(encoding, { fatal: true }).decode(bytes))
+  if (text === undefined) return { issue: invalidUtf8(bytes) }
   // A single zero byte inside a line may be part of a value. Zero bytes close together or at the start of a line mean
   // UTF-16 or a damaged file.
   const zero = text.search(/\0[\s\S]?\0|^\0/m)

@@ -1,6 +1,7 @@
 /** Turns an edit of a config into a change of one site's overlay, so that its commit changes no other site. */
 
 import { isDeepStrictEqual } from 'node:util'
+import { attempt } from '../../base/attempt.js'
 import { encodeText } from '../../base/codec.js'
 import { type FileKind, readFile } from '../../compiler/config/read-file.js'
 import { type Format, formatOf } from '../../compiler/formats/parse.js'
@@ -87,11 +88,6 @@ const changed = (file: LiveSource, changes: readonly Change[]): string | undefin
     sourceText(file.bytes),
   )
 
-function printed(file: LiveSource, value: Json): string | undefined {
-  try {
-    return printFile(file.path, value, { format: formatIn(file), extension: extensionOf(file.path) })
-  } catch {
-    // The format cannot hold the value.
-    return undefined
-  }
-}
+/** Undefined if the format cannot hold the value. */
+const printed = (file: LiveSource, value: Json): string | undefined =>
+  attempt(() => printFile(file.path, value, { format: formatIn(file), extension: extensionOf(file.path) }))

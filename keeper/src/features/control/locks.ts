@@ -1,4 +1,5 @@
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { ignoring } from '../../base/attempt.js'
+import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { hasRoom } from '../../base/shares.js'
 import { nextEpoch } from '../../model/epoch.js'
@@ -43,7 +44,7 @@ export class Locks {
       this.#taking.set(key, taking)
       // A conflict is not an error here, because other sessions may win a contended lock many times in a row.
       const lock = await taking
-        .catch(unlessConflict)
+        .catch(ignoring('E_CONFLICT'))
         .finally(() => this.#taking.get(key) === taking && this.#taking.delete(key))
       if (lock?.session === String(session.id)) return { epoch: lock.epoch }
       againIn(lock ? this.#ends.waitMs(lock) : 0)
@@ -92,10 +93,6 @@ function ownLocks({ store }: Tx, rights: Rights): number {
   if (rights.may('write', 'kv:')) return Number.POSITIVE_INFINITY
   const folders = rights.names('write').flatMap((name) => /^kv:(.+)\/$/s.exec(name)?.[1] ?? [])
   return folders.reduce((sum, folder) => sum + countRecords(store, DEFAULT_NAMESPACE, 'lock', folder), 0)
-}
-
-function unlessConflict(thrown: unknown): undefined {
-  if (asKeeperError(thrown).code !== 'E_CONFLICT') throw thrown
 }
 
 function checkName(name: string): void {

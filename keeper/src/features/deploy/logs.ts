@@ -6,6 +6,7 @@
 import type { LogPage } from '@keeper/agent'
 import { FILLER, MASK } from '@keeper/agent/mask'
 import type { LogsResponse } from '@keeper/proto'
+import { attempt } from '../../base/attempt.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import type { SealingKeys } from '../../base/sealing.js'
@@ -33,11 +34,7 @@ const start: LogPosition = { cursor: '', held: '' }
 function decodeCursor({ host, path, keys }: LogSource, cursor: string): LogPosition {
   if (!keys) return cursor.startsWith(`${host}/`) ? { cursor: cursor.slice(host.length + 1), held: '' } : start
   const [key = '', nonce = '', bytes = ''] = cursor.split('~')
-  try {
-    return JSON.parse(decodeText(keys.open({ key, nonce, bytes }, `logs ${host} ${path}`)))
-  } catch {
-    return start
-  }
+  return attempt(() => JSON.parse(decodeText(keys.open({ key, nonce, bytes }, `logs ${host} ${path}`)))) ?? start
 }
 
 function encodeCursor({ host, path, keys }: LogSource, position: LogPosition): string {

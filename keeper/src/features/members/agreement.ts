@@ -11,7 +11,7 @@ import {
   disagreements,
   isCommon,
   labelFlags,
-  labelText,
+  labelsOrNone,
   lacking,
 } from './disagreements.js'
 import { readMembers } from './records.js'
@@ -66,9 +66,9 @@ export class Agreement {
     const { labels } = this.settings
     const members = this.#members()
     if (isCommon(labels, members)) return undefined
-    const others = members.filter(({ settings }) => labelText(settings.labels) !== labelText(labels))
-    const text = others.map(({ name, settings }) => `${name} with ${labelText(settings.labels)}`).join(', ')
-    const why = `this keeper was started with labels ${labelText(labels)} and publishes nothing, because at least as many keepers share other labels: ${text}`
+    const others = members.filter(({ settings }) => labelsOrNone(settings.labels) !== labelsOrNone(labels))
+    const text = others.map(({ name, settings }) => `${name} with ${labelsOrNone(settings.labels)}`).join(', ')
+    const why = `this keeper was started with labels ${labelsOrNone(labels)} and publishes nothing, because at least as many keepers share other labels: ${text}`
     // A member with the most common of the other labels, as the example in the advice.
     const [common] = commonest(others)
     const remedy =

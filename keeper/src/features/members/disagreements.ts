@@ -3,6 +3,7 @@
 import { spokenDuration } from '../../base/duration-text.js'
 import type { ErrorCode } from '../../base/errors.js'
 import type { MemberRecord, MemberSettings } from '../../model/records.js'
+import { labelText } from '../../model/selector.js'
 
 export interface Announced {
   readonly name: string
@@ -33,26 +34,22 @@ export const lacking = (members: readonly Announced[], key: string): string[] =>
   members.filter(({ settings }) => !settings.sealingKeys.includes(key)).map(({ name }) => name)
 
 /** Formats labels as `a=1,b=2`, or as `none` if there are none. */
-export const labelText = (labels: MemberSettings['labels']): string =>
-  Object.entries(labels)
-    .map(([label, value]) => `${label}=${value}`)
-    .sort()
-    .join(',') || 'none'
+export const labelsOrNone = (labels: MemberSettings['labels']): string => labelText(labels) || 'none'
 
 export const labelFlags = (labels: MemberSettings['labels']): string =>
-  Object.keys(labels).length === 0 ? 'no --label' : `--label ${labelText(labels).replaceAll(',', ' --label ')}`
+  Object.keys(labels).length === 0 ? 'no --label' : `--label ${labelsOrNone(labels).replaceAll(',', ' --label ')}`
 
 /** The members with the most common labels. In a tie, the group of the first name wins. */
 export function commonest(members: readonly Announced[]): readonly Announced[] {
-  const groups = Map.groupBy(members, ({ settings }) => labelText(settings.labels))
+  const groups = Map.groupBy(members, ({ settings }) => labelsOrNone(settings.labels))
   return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? []
 }
 
 /** Do more members have `labels` than any other labels? False in a tie. */
 export function isCommon(labels: MemberSettings['labels'], members: readonly Announced[]): boolean {
-  const groups = Map.groupBy(members, ({ settings }) => labelText(settings.labels))
-  const ownGroupSize = groups.get(labelText(labels))?.length ?? 0
-  return [...groups].every(([text, some]) => text === labelText(labels) || some.length < ownGroupSize)
+  const groups = Map.groupBy(members, ({ settings }) => labelsOrNone(settings.labels))
+  const ownGroupSize = groups.get(labelsOrNone(labels))?.length ?? 0
+  return [...groups].every(([text, some]) => text === labelsOrNone(labels) || some.length < ownGroupSize)
 }
 
 /**
@@ -77,7 +74,7 @@ interface ComparedSetting {
 }
 
 const compared: readonly ComparedSetting[] = [
-  { what: 'labels (--label)', format: ({ labels }) => labelText(labels) },
+  { what: 'labels (--label)', format: ({ labels }) => labelsOrNone(labels) },
   { what: 'TLS for clients (--cert-file, --client-cert-auth)', format: ({ clientTls }) => clientTls },
   { what: '--heartbeat-interval', format: ({ heartbeatIntervalMs }) => `${heartbeatIntervalMs} ms` },
   { what: '--election-timeout', format: ({ electionTimeoutMs }) => `${electionTimeoutMs} ms` },

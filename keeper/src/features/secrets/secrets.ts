@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { timingSafeEqual } from 'node:crypto'
+import { attempt } from '../../base/attempt.js'
 import type { Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { invalidArgument, KeeperError } from '../../base/errors.js'
@@ -245,14 +246,8 @@ export class Secrets {
 
 type Requester = Pick<ChangeOrigin, 'namespace' | 'principal' | 'request'>
 
-function opens(keys: SealingKeys, { sealed }: SecretRecord, context: string): boolean {
-  try {
-    keys.open(sealed, context)
-    return true
-  } catch {
-    return false
-  }
-}
+const opens = (keys: SealingKeys, { sealed }: SecretRecord, context: string): boolean =>
+  attempt(() => keys.open(sealed, context)) !== undefined
 
 function holds(keys: SealingKeys, { sealed }: SecretRecord, context: string, value: Uint8Array): boolean {
   const stored = encodeText((JSON.parse(decodeText(keys.open(sealed, context))) as SecretPlain).text)

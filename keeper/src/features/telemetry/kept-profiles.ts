@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { attempt } from '../../base/attempt.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 
@@ -149,10 +150,4 @@ export class KeptProfiles {
 }
 
 /** The entries of the index, or the entry of a line of the journal. */
-function entriesOf(text: string): KeptProfile[] {
-  try {
-    return [JSON.parse(text) as KeptProfile | KeptProfile[]].flat()
-  } catch {
-    return []
-  }
-}
+const entriesOf = (text: string): KeptProfile[] => [attempt(() => JSON.parse(text)) ?? []].flat()

@@ -5,6 +5,7 @@
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
+import { ignoring } from '../../base/attempt.js'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -324,12 +325,7 @@ export class SessionLog {
    * safe, because it plans from the current store. At worst it counts a stream twice, or ends an unused session.
    */
   async #propose(command: Command): Promise<CommandResult | undefined> {
-    try {
-      return await this.#member.propose(command)
-    } catch (thrown) {
-      if (thrown instanceof KeeperError && leadershipChanged.has(thrown.code)) return undefined
-      throw thrown
-    }
+    return await this.#member.propose(command).catch(ignoring('E_PROPOSAL_DROPPED', 'E_UNCERTAIN', 'E_NOT_LEADER'))
   }
 
   #get(key: Uint8Array): KeyValue | undefined {
@@ -363,8 +359,6 @@ function checkOwner(record: SessionRecord, identity: ProcessIdentity, secret: Ui
   const other = fields.find((field) => record.identity[field] !== identity[field])
   if (other) throw new KeeperError('E_UNAUTHENTICATED', `the session belongs to a process with another ${other}`)
 }
-
-const leadershipChanged = new Set(['E_PROPOSAL_DROPPED', 'E_UNCERTAIN', 'E_NOT_LEADER'])
 
 /** The error for a replaced stream. `by` tells the process that its own newer stream is the cause. */
 export const newerStream = () =>

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { chmod, open, readFile, rename, rm, stat, statfs, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { ignoring } from '../../base/attempt.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { makeFolder } from '../../base/make-folder.js'
@@ -204,11 +205,7 @@ export class LevelDisk implements RawDisk {
   }
 }
 
-const readIfThere = async (path: string): Promise<Uint8Array | undefined> =>
-  await readFile(path).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return undefined
-    throw error
-  })
+const readIfThere = (path: string): Promise<Uint8Array | undefined> => readFile(path).catch(ignoring('ENOENT'))
 
 /** A slot's bytes; undefined when it holds nothing but zeros. */
 function slotOf(file: Uint8Array, slot: 0 | 1): Uint8Array | undefined {

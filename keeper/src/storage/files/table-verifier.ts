@@ -2,7 +2,7 @@ import { closeSync, fstatSync, openSync, read } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { KeeperError } from '../../base/errors.js'
+import { attempt, ignoring } from '../../base/attempt.js'
 import { guarded } from './disk-errors.js'
 import { liveTables, tableDamage } from './level-format.js'
 
@@ -53,7 +53,7 @@ class TableBuffer {
 
   /** Reads the file. It opens synchronously, so that the read starts before this thread computes checksums. */
   async #read(path: string): Promise<Buffer | undefined> {
-    const file = openedSync(path)
+    const file = attempt(() => openSync(path, 'r'), 'ENOENT')
     if (file === undefined) return undefined
     try {
       const { size } = fstatSync(file)
@@ -70,15 +70,6 @@ class TableBuffer {
 
 const readInto = promisify(read)
 
-function openedSync(path: string): number | undefined {
-  try {
-    return openSync(path, 'r')
-  } catch (thrown) {
-    if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return undefined
-    throw thrown
-  }
-}
-
 /**
  * The tables that the manifest lists. A crash may leave others half written, which LevelDB deletes unread. A
  * missing or malformed manifest is left to LevelDB, which reports it as an error.
@@ -88,11 +79,6 @@ async function tablesOf(folder: string): Promise<string[]> {
   const current = await readFile(join(folder, 'CURRENT'), 'utf8').catch(() => '')
   const manifest = names.find((name) => name.startsWith('MANIFEST-') && name === current.trim())
   if (manifest === undefined) return []
-  try {
-    const live = liveTables(await readFile(join(folder, manifest)))
-    return names.filter((name) => /^\d+\.(?:ldb|sst)$/.test(name) && live.has(Number.parseInt(name, 10)))
-  } catch (thrown) {
-    if (thrown instanceof KeeperError && thrown.code === 'E_CORRUPT') return []
-    throw thrown
-  }
+  const live = await readFile(join(folder, manifest)).then(liveTables).catch(ignoring('E_CORRUPT'))
+  return names.filter((name) => /^\d+\.(?:ldb|sst)$/.test(name) && live?.has(Number.parseInt(name, 10)))
 }

@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter } from '../../base/codec.js'
+import { ByteReader, ByteWriter, uintSize, writeUint } from '../../base/codec.js'
 import type { KeyValue } from '../types.js'
 
 /** Encodes a row of the kv table: the metadata, then the value. It writes ByteWriter's format in one allocation. */
@@ -13,20 +13,6 @@ export function encodeKv(kv: KeyValue): Buffer {
   if (kv.lease !== 0n) at = bytes.writeBigInt64LE(kv.lease, at)
   bytes.set(kv.value, at)
   return bytes
-}
-
-function uintSize(value: number): number {
-  let size = 1
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 128)) size++
-  return size
-}
-
-function writeUint(bytes: Buffer, at: number, value: number): number {
-  let to = at
-  let rest = value
-  for (; rest >= 0x80; rest = Math.floor(rest / 128)) bytes[to++] = (rest % 128) | 0x80
-  bytes[to++] = rest
-  return to
 }
 
 /** The value is a view on `payload`. */

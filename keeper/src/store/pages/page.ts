@@ -5,7 +5,7 @@
  * Names in this file call an overflow value "big". A slot is the index of a record in its page.
  */
 
-import { asBuffer } from '../../base/codec.js'
+import { asBuffer, uintSize, writeUint } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 
 export const PAGE_FORMAT = 1
@@ -37,18 +37,6 @@ export function emptyPage(id: number): Page {
   return { id, bytes, used: 1, offsets: [], shared: false, dirty: false, stored: false }
 }
 
-const varintSize = (value: number): number =>
-  value < 0x80 ? 1 : value < 0x4000 ? 2 : value < 0x200000 ? 3 : value < 0x10000000 ? 4 : 5
-
-/** Returns the offset after the varint. */
-function writeVarint(bytes: Buffer, at: number, value: number): number {
-  let rest = value
-  let to = at
-  for (; rest >= 0x80; rest >>>= 7) bytes[to++] = (rest & 0x7f) | 0x80
-  bytes[to++] = rest
-  return to
-}
-
 function readVarint(bytes: Buffer, at: number): number {
   let value = 0
   for (let shift = 0, from = at; ; shift += 7, from++) {
@@ -63,11 +51,11 @@ export const keyLength = (page: Page, slot: number): number => readVarint(page.b
 
 /** Reads a record's tag. `length` is the length of its key. */
 const tagAt = (page: Page, slot: number, length: number): number =>
-  readVarint(page.bytes, (page.offsets[slot] as number) + varintSize(length))
+  readVarint(page.bytes, (page.offsets[slot] as number) + uintSize(length))
 
 export function keyStart(page: Page, slot: number): number {
   const length = keyLength(page, slot)
-  return (page.offsets[slot] as number) + varintSize(length) + varintSize(tagAt(page, slot, length))
+  return (page.offsets[slot] as number) + uintSize(length) + uintSize(tagAt(page, slot, length))
 }
 
 /** Returns the key without copying it. The view is valid until the page's next edit. */
@@ -141,12 +129,12 @@ export function writeRecord(
   const valueBytes = big > 0 ? BIG_ID_BYTES : value.length
   const start = slot < page.offsets.length ? (page.offsets[slot] as number) : page.used
   const oldSize = replace ? recordEnd(page, slot) - start : 0
-  const size = varintSize(key.length) + varintSize(tag) + key.length + valueBytes
+  const size = uintSize(key.length) + uintSize(tag) + key.length + valueBytes
   resize(page, start, oldSize, size)
   if (replace) shiftOffsets(page, slot + 1, size - oldSize)
   else insertOffset(page, slot, start, size)
   const { bytes } = page
-  let at = writeVarint(bytes, writeVarint(bytes, start, key.length), tag)
+  let at = writeUint(bytes, writeUint(bytes, start, key.length), tag)
   bytes.set(key, at)
   at += key.length
   if (big > 0) bytes.writeUIntBE(big, at, BIG_ID_BYTES)
@@ -218,8 +206,8 @@ export function readPage(id: number, stored: Uint8Array): Page {
     page.offsets.push(at)
     // `key` is the key's length, and half of `tag` is the length of an inline value.
     const key = readVarint(bytes, at)
-    const tag = readVarint(bytes, at + varintSize(key))
-    at += varintSize(key) + varintSize(tag) + key + (tag === BIG_TAG ? BIG_ID_BYTES : tag >>> 1)
+    const tag = readVarint(bytes, at + uintSize(key))
+    at += uintSize(key) + uintSize(tag) + key + (tag === BIG_TAG ? BIG_ID_BYTES : tag >>> 1)
   }
   if (at !== bytes.length) throw new KeeperError('E_CORRUPT', `page ${id} ends inside a record`)
   return page

@@ -6,7 +6,7 @@
  * - a rollout of the same source that came out of a restored snapshot
  */
 
-import { KeeperError } from '../../../base/errors.js'
+import { attempt } from '../../../base/attempt.js'
 import { limits } from '../../../base/limits.js'
 import { commitIdOf, hasUncommittedEdits } from '../../../model/commits.js'
 import type { PendingRecord, SourceRecord } from '../../../model/records/config.js'
@@ -64,14 +64,7 @@ export function waysBack(view: PublishView, files: Files, options: PublishOption
 }
 
 /** Undefined if the history lacks the change or the values before it, or if its configs have changed since. */
-function ifUndoable<Result>(read: () => Result): Result | undefined {
-  try {
-    return read()
-  } catch (thrown) {
-    if (thrown instanceof KeeperError && (thrown.code === 'E_NOT_FOUND' || thrown.code === 'E_MOVED')) return undefined
-    throw thrown
-  }
-}
+const ifUndoable = <Result>(read: () => Result): Result | undefined => attempt(read, 'E_NOT_FOUND', 'E_MOVED')
 
 /** The drafts that do what an undo of `target` would do. Undefined if they revert only a part, which no process has tried. */
 function revertOf(

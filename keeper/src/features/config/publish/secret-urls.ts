@@ -1,5 +1,6 @@
 /** Finds the secrets that would change how a URL, a connection string or a JSON text around them is split or decoded. */
 
+import { attempt } from '../../../base/attempt.js'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { eachTemplate } from '../../../compiler/refs/placeholders.js'
@@ -128,12 +129,8 @@ export function urlRefusal(
 ): KeeperError | undefined {
   const textOf = (name: string): string | undefined => {
     const sealed = view.secret(name)?.record.sealed
-    try {
-      return sealed && values.unseal(view.namespace, name, sealed).text
-    } catch {
-      // A lost key must not stop an undo. No process gets such a secret.
-      return undefined
-    }
+    // A lost key must not stop an undo. No process gets such a secret.
+    return sealed && attempt(() => values.unseal(view.namespace, name, sealed).text)
   }
   const hasFilter = (json: string): boolean => json.matchAll(secretPlaceholder).some(([, , filter]) => filter)
   const early = 'needs all keepers upgraded. Until then, leave it out and store the secret percent-encoded'

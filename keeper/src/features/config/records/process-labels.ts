@@ -1,3 +1,4 @@
+import { attempt } from '../../../base/attempt.js'
 import type { Labels } from '../../../model/audience.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
@@ -32,7 +33,7 @@ export class ProcessLabels {
       // After a snapshot, or a record that does not decode, `read` goes back to the store.
       this.#isCurrent = false
       if (kind !== 'instance' || !wasCurrent) return
-      const read = kv && tryLabelsIn(kv)
+      const read = kv && attempt(() => labelsIn(kv))
       if (read) this.#known.set(path, read)
       else this.#known.delete(path)
       this.#isCurrent = !kv || read !== undefined
@@ -65,11 +66,3 @@ const labelsIn = ({ modRevision, value }: KeyValue): CachedLabels => ({
   modRevision,
   labels: labelsOf(decodeRecord('instance', value).identity),
 })
-
-function tryLabelsIn(kv: KeyValue): CachedLabels | undefined {
-  try {
-    return labelsIn(kv)
-  } catch {
-    return undefined
-  }
-}

@@ -2,7 +2,8 @@
 
 import { type DiffPart, diffPart } from '../../../model/difference.js'
 import type { ConfigRecord, Selector } from '../../../model/records/config.js'
-import { changedPairs, labelsText, overlayName } from './value-pairs.js'
+import { labelText } from '../../../model/selector.js'
+import { changedPairs, overlayName } from './value-pairs.js'
 
 /** A part without hunks, and the hashes of the files whose lines belong to it. */
 export interface SideChange {
@@ -27,7 +28,7 @@ export function changesBesideValues(before: ConfigRecord, after: ConfigRecord): 
   ]
 }
 
-const audienceText = ({ labels, nobody }: Selector): string => (nobody ? 'nobody' : labelsText(labels) || 'everyone')
+const audienceText = ({ labels, nobody }: Selector): string => (nobody ? 'nobody' : labelText(labels) || 'everyone')
 
 const schemaFile = ({ files, schemaHash }: ConfigRecord): string =>
   files.findLast(({ hash }) => hash === schemaHash)?.path ?? ''

@@ -2,6 +2,7 @@
 
 import { type Labels, variantFor } from '../../../model/audience.js'
 import type { ConfigOverlay, ConfigRecord, Selector } from '../../../model/records/config.js'
+import { labelText } from '../../../model/selector.js'
 import type { ValuePair } from './types.js'
 
 /** Builds labels that match the selector, from the first allowed value of each label. */
@@ -17,16 +18,9 @@ export function variantLabels(before: ConfigRecord | undefined, after: ConfigRec
   return whens.sort((a, b) => a.length - b.length).map((all) => Object.assign(firstOf(audience), ...all))
 }
 
-/** `zone=bj,role=gate|room`. */
-export const labelsText = (labels: Selector['labels']): string =>
-  Object.keys(labels)
-    .sort()
-    .map((label) => `${label}=${[labels[label]].flat().join('|')}`)
-    .join(',')
-
 /** An overlay's file. One that shares its file with others also names its labels. */
 export const overlayName = ({ file, at, when }: ConfigOverlay): string =>
-  at === undefined ? file : `${file} (${labelsText(when)})`
+  at === undefined ? file : `${file} (${labelText(when)})`
 
 /**
  * The values to compare for some labels, or for the base if `labels` is undefined. The audience is ignored. The

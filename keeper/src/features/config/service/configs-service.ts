@@ -9,6 +9,7 @@ import type {
   HistoryResponse,
   RollbackRequest__Output,
 } from '@keeper/proto'
+import { attempt } from '../../../base/attempt.js'
 import { ChangeFlag } from '../../../base/change-flag.js'
 import { invalidArgument, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -247,21 +248,14 @@ async function watchConfig(
     // Checked each time, because a source's settings or `_shared/` file may move to another source, which changes who
     // may read it.
     rights.require('read', request.name)
-    const view = existing(() => effectiveView(member.store, which, viewer, member.status().identity.storeEpoch))
+    const view = attempt(
+      () => effectiveView(member.store, which, viewer, member.status().identity.storeEpoch),
+      'E_NOT_FOUND',
+    )
     const identity = view ? `${view.removed} ${view.hash}` : sent
     if (view && identity !== sent) sink.send(view)
     sent = identity
     await sink.writable()
     await changes.wait()
-  }
-}
-
-/** Calls `view`, and returns undefined if the config does not exist. */
-function existing(view: () => ConfigView): ConfigView | undefined {
-  try {
-    return view()
-  } catch (error) {
-    if (error instanceof KeeperError && error.code === 'E_NOT_FOUND') return undefined
-    throw error
   }
 }

@@ -1,5 +1,6 @@
 /** Permission checks for requests that name a change set. They must look up its configs in the store. */
 
+import { attempt } from '../../../base/attempt.js'
 import { KeeperError } from '../../../base/errors.js'
 import { answerOf } from '../../../model/answers.js'
 import { isUnrecordedRotation } from '../../../model/old-records.js'
@@ -33,7 +34,7 @@ export async function requireChangeSet(
   // The request is a retry, and its first result is stored.
   if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return id
   const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
-  const published = publishedAs(visibleTo(rights, view), id)
+  const published = attempt(() => findChangeSet(visibleTo(rights, view), id))
   const parked = view.pending().filter(({ record }) => id !== '' && record.id.startsWith(id))
   const waiting = parked.flatMap(({ record }) => record.changes.map(({ name }) => name))
   // The client sees the change of the secret, and the plan checks the permission on that secret.
@@ -97,12 +98,4 @@ export function requireNoNewerSecret(rights: Rights, view: PublishView, { record
   if (newer === undefined) return
   const message = `the secret ${newer} changed after r${modRevision}, at a keeper that cannot undo that: put the value before again, or name the change set: \`keeper undo r${modRevision}\``
   throw new KeeperError('E_MOVED', message, { names: [] })
-}
-
-function publishedAs(past: ChangeHistory, id: string): FoundChangeSet | undefined {
-  try {
-    return findChangeSet(past, id)
-  } catch {
-    return undefined
-  }
 }

@@ -1,5 +1,6 @@
 /** The flags by which the callers of Spring, Dubbo and Finagle skip or weigh a registered instance. */
 
+import { attempt } from '../../../base/attempt.js'
 import { limits } from '../../../base/limits.js'
 import { plainAddress } from '../../../model/presence.js'
 
@@ -89,10 +90,4 @@ export const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : {}
 
 /** The members of the object in a JSON text; none for any other text. */
-export function parseFields(data: string): Fields {
-  try {
-    return fieldsOf(JSON.parse(data))
-  } catch {
-    return {}
-  }
-}
+export const parseFields = (data: string): Fields => attempt(() => fieldsOf(JSON.parse(data))) ?? {}
