@@ -24,7 +24,10 @@ async function edit(shop: Shop, name: string, text: string) {
 describe('a hold ends', () => {
   test('when the files give the live values, also in other words', async () => {
     const shop = await undone(room(1), room(2))
-    expect(await shop.publish(room(2))).toMatchObject({ held: [], files: { differing: ['push/room'], released: [] } })
+    expect(await shop.publish(room(2))).toMatchObject({
+      held: [{ name: 'push/room', action: 'undo' }],
+      files: { differing: ['push/room'], released: [] },
+    })
     const { files } = await shop.publish({ 'push/room.yaml': '# as before\n{ size: 1, limit: 1 }' })
     expect([files, held(shop)]).toMatchObject([{ differing: [], released: ['push/room'] }, []])
     await shop.publish(room(3))

@@ -28,7 +28,7 @@ describe('undo', () => {
     ])
     expect(held(shop)).toEqual(['push/new', 'push/old', 'push/room'])
     const again = await shop.publish({ 'push/room.yaml': 'max: 2\nmore: 1\n', 'push/new.yaml': 'b: 1\n' })
-    expect([again.changed, again.held?.map(({ name }) => name)]).toEqual([false, ['push/room']])
+    expect([again.changed, again.held?.map(({ name }) => name)]).toEqual([false, ['push/room', 'push/new', 'push/old']])
   })
 
   test('again goes further back, not forward; an undo is taken back when it is named', async () => {

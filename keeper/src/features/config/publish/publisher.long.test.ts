@@ -138,8 +138,8 @@ test('a rollback writes the old value as a new revision and holds the name', asy
   expect(shop.value('push/room')).toEqual({ maxConnections: 1 })
   expect(historyAt(shop.member.store, 'default', 'push/room', back.revision)).toMatchObject({ action: 'rollback' })
   // The folder did not change: the rollback stays. Its next change of the name is refused; other names go on.
-  expect(await shop.publish(both(2, 'a'))).toMatchObject({ changed: false, held: [] })
   const held = [{ name: 'push/room', author: 'oncall', reason: 'too many', action: 'rollback' }]
+  expect(await shop.publish(both(2, 'a'))).toMatchObject({ changed: false, held })
   expect(await shop.publish({ ...both(2, 'b'), ...stillWith(2) })).toMatchObject({
     deltas: [{ name: 'push/common' }],
     held,
