@@ -133,7 +133,7 @@ test('a release that bj refuses goes back at staging too; its revert, the next r
   expect(await pipeline()).toEqual([0, 1300, 1300, 1300])
   expect(await run('drift')).toMatchObject({ code: 0 })
   await world.site('sh').command('undo')
-  expect(await run('drift')).toMatchObject({ code: 1, text: expect.stringContaining('push/room') })
+  expect(await run('drift')).toMatchObject({ code: 4, text: expect.stringContaining('push/room') })
 })
 
 test('the revert of a release on its way waits in no queue, and ends the job of that release', async () => {

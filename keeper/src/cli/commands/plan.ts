@@ -52,10 +52,7 @@ export function planCommand(): Command {
     .option('--release <name>', 'plan as if the hold on a config had ended; repeatable', collect, [])
     .addOption(releaseCorrectedOption())
     .option('--now', 'plan an apply that skips the steps of all roles, and stays even if processes fail')
-    .option(
-      '--check',
-      'exit with 1 if any live config differs from its files, held or not, or if a site has an old secret',
-    )
+    .option('--check', 'exit with 1 if any live config differs from its files, or if a site has an old secret')
     .option('--rendered', 'also show each text that lists instances, filled in with the live ones')
     .addOption(skipOption())
     .addHelpText(
