@@ -85,7 +85,7 @@ try {
   await tab.go('edit/shop/stock')
   await tab.page.getByLabel('Text of').fill('database: db\npool: 40\nbatch: 10\n')
   await tab.page.getByLabel('Reason').fill('More connections for the sale')
-  await shoot(tab, 'editor', 'reaches 3 connected processes')
+  await shoot(tab, 'editor', 'changes 3 processes')
 } finally {
   await shop.end()
 }
