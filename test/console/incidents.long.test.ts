@@ -1,4 +1,6 @@
+import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { writeTree } from '../harness/tree.js'
 import { chromiumPath } from './browser.js'
 import { Shop } from './shop.js'
 
@@ -29,6 +31,8 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await beforeSending?.()
     await page.click('dialog [type=submit]')
     await tab.shows('Accepted as r', 'dialog')
+    // The revert in the files, without which the next apply exits with 4.
+    await writeTree(join(shop.deployment.folder, 'config'), { [`shop/${role}.yaml`]: `${good[role]}\n` })
   }
 
   beforeAll(async () => {
