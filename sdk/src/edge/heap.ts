@@ -26,12 +26,12 @@ export class PauseJudge {
     return Math.round(estimateMs() * this.#slowness)
   }
 
-  /** Runs and times the step that pauses the process. Time in which the process had no CPU does not count. */
+  /** Runs and times the step that pauses the process. Only this thread's CPU time counts, so that load does not. */
   async measuring<T>(step: () => Promise<T>): Promise<T> {
-    const [expectedMs, began, cpuBefore] = [estimateMs(), performance.now(), process.cpuUsage()]
+    const [expectedMs, cpuBefore] = [estimateMs(), process.threadCpuUsage()]
     const result = await step()
-    const { user, system } = process.cpuUsage(cpuBefore)
-    const tookMs = Math.min(performance.now() - began, (user + system) / 1_000)
+    const { user, system } = process.threadCpuUsage(cpuBefore)
+    const tookMs = (user + system) / 1_000
     if (tookMs > limits.profilePauseMsMax) this.#slowness = Math.max(this.#slowness, tookMs / expectedMs)
     return result
   }
