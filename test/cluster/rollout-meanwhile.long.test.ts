@@ -82,6 +82,19 @@ test('a watched directory goes by steps, its next change waits, and `edit` is re
   await expect.poll(() => keeper('status')).toMatch(/held/)
 })
 
+test('`status` counts no process that the rollout has not reached, unless its value stays', async () => {
+  const tree = (n) => ({ ...files('counted', n), 'counted/room@instance=counted-2.yaml': 'n: 9\n' })
+  await apply('counted', tree(1))
+  const rooms = [await room('counted', 0), await room('counted', 1), await room('counted', 2)]
+  const applied = async () => /^counted\/room +r\d+ +live +(\S+)/m.exec(await keeper('status'))?.[1]
+  await expect.poll(applied).toBe('3/3')
+  await apply('counted', tree(2))
+  await expect.poll(() => rooms.map(({ n }) => n())).toEqual([2, 1, 9])
+  await expect.poll(applied).toBe('2/3')
+  await keeper('approve', /r\d+/.exec(await keeper('rollout', 'counted/room'))?.[0] ?? '')
+  await expect.poll(applied).toBe('3/3')
+})
+
 test('`keeper exec` gets its file in its turn, and a command that dies of it takes it back', async () => {
   await apply('exec', files('exec', 1))
   const fileOf = (at: number) => join(folder, `exec-${at}.json`)

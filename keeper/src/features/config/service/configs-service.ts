@@ -22,10 +22,12 @@ import { historyAt, historyRevisions } from '../../../model/history.js'
 import { readConfigs, readPaths, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { stagedOf } from '../../../model/rollout/record.js'
 import { isOwnFile } from '../../../model/sources.js'
 import { shownVerdict, unprovenRevisions } from '../../../model/verdict/read.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
+import type { LedgerEntry } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { deltaAt } from '../plan/past.js'
 import { revertedRevisions } from '../plan/went-back.js'
@@ -120,6 +122,11 @@ async function list(
     .filter(({ record }) => record.name.startsWith(prefix))
     .map(({ record, modRevision }) => {
       const entries = byName.get(record.name) ?? []
+      // In the ledger, a process that a rollout has not reached is current with the previous value.
+      const rollout = stagedOf(store, namespace, record)?.rollout.record
+      const wantsIt = ({ wantedRevision, wantedHash }: LedgerEntry): boolean =>
+        wantedRevision >= modRevision || record.variants.some(({ hash }) => hash === wantedHash)
+      const reached = rollout && !rollout.ended ? entries.filter(wantsIt) : entries
       // Only a source's own files (its settings and `_shared/` files) are listed with their source.
       const source = isOwnFile(record.name) ? sourceOf(record.name) : undefined
       return {
@@ -130,7 +137,7 @@ async function list(
         audience: audienceLabels(record.audience),
         variants: record.variants.length,
         processes: entries.length,
-        applied: entries.filter((entry) => entry.current).length,
+        applied: reached.filter((entry) => entry.current).length,
         ...(source !== undefined && { source, sourceReadable: rights.may('read', `source:${source}`) }),
       }
     })
