@@ -69,7 +69,8 @@ async function measure(
       ),
     ),
   )
-  await scene.publish('more', roomConfig(250_000, 64))
+  // Without --now the change would go back at the first refusal.
+  await scene.publish('more', roomConfig(250_000, 64), '--now')
   await pause(10_000)
   const cpuPercent = async (what: string): Promise<number> => {
     progress(`${seconds} s ${what}`)

@@ -51,7 +51,7 @@ export function section({ title, intro, subjects, rows }: Table, sitting: Sittin
 
 export const performancePage = (tables: readonly Table[], sitting: Sitting): string => `# Performance
 
-\`npm run bench -- all\` prints this page. Each figure is the median of at least three rounds, unless its command says otherwise. All come from one sitting on an otherwise idle machine:
+\`npm run bench -- all\` prints this page. Each figure is the median of at least three rounds, unless its command says otherwise. All come from one sitting on this machine, which was otherwise idle for each figure of time or CPU:
 ${sitting.machine}.
 Servers and clients share these cores, and fsync is on. So compare the columns, and expect other numbers on separate hosts.
 The floor is a bare \`node:http2\` server that exchanges the same frames, and stores nothing. A row without a command has that of the row above.
