@@ -100,7 +100,7 @@ export class FleetWorld {
       acts: this.#actCount,
       elections: keepers.raft.elections,
       'snapshots installed': this.#fleet.snapshotsInstalled,
-      restores: keepers.storeEpoch - 1,
+      restores: Number(keepers.storeEpoch > 1),
       holds: this.#stage.holds.count,
       commands: this.#commands.count,
       events: this.#workers.handled,
