@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { randomBytes } from 'node:crypto'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as grpc from '@grpc/grpc-js'
 import { Keeper } from '@keeper/sdk'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { KeeperClient } from '../../keeper/src/client/client.js'
 import { bidi } from '../../keeper/src/session/grpc/testing/api-fixture.js'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
@@ -21,7 +23,9 @@ const write = (name: string, n: number, roleFile?: string) => writeTree(join(fol
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-rollout-'))
-  cluster = await KeeperCluster.begin(folder, 1, ['--config-dir', await write('watched', 1)])
+  const key = join(folder, 'key')
+  await writeFile(key, randomBytes(32).toString('base64'), { mode: 0o600 })
+  cluster = await KeeperCluster.begin(folder, 1, ['--config-dir', await write('watched', 1), '--secret-key-file', key])
 })
 
 afterAll(async () => {
@@ -93,6 +97,23 @@ test('`status` counts no process that the rollout has not reached, unless its va
   await expect.poll(applied).toBe('2/3')
   await keeper('approve', /r\d+/.exec(await keeper('rollout', 'counted/room'))?.[0] ?? '')
   await expect.poll(applied).toBe('3/3')
+})
+
+test('nor does a secret that changes meanwhile make it count one', async () => {
+  const client = new KeeperClient(cluster.endpoints)
+  onTestFinished(() => client.close())
+  const put = (value) => client.call('secrets', 'Put', { name: 'rotated/db', value: Buffer.from(value), now: true })
+  const tree = (n) => ({ ...files('rotated', n), 'rotated/room.yaml': `n: ${n}\npassword: \${secret:rotated/db}\n` })
+  await put('the-first-password')
+  await apply('rotated', tree(1))
+  const rooms = [await room('rotated', 0), await room('rotated', 1)]
+  await apply('rotated', tree(2))
+  await expect.poll(() => rooms.map(({ n }) => n())).toEqual([2, 1])
+  await put('the-second-password')
+  const ledger = () => client.call('configs', 'Ledger', { name: 'rotated/room' })
+  await expect.poll(async () => new Set((await ledger()).rows.map(({ revision }) => revision)).size).toBe(1)
+  await expect.poll(async () => (await ledger()).current).toBe(2)
+  expect(await keeper('status')).toMatch(/^rotated\/room +r\d+ +live +1\/2/m)
 })
 
 test('`keeper exec` gets its file in its turn, and a command that dies of it takes it back', async () => {

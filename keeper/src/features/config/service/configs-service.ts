@@ -37,6 +37,7 @@ import type { RollbackRequest } from '../requests.js'
 import type { ConfigDelta } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
+import { ownLabels, sessionLabels } from './followed-ledger.js'
 import { ledgerChanges, ledgerView } from './ledger-view.js'
 import { type ChangeRequester, requesterOf, spreadOf } from './publish-request.js'
 import { secretHistory } from './secret-history.js'
@@ -123,10 +124,10 @@ async function list(
     .map(({ record, modRevision }) => {
       const entries = byName.get(record.name) ?? []
       // In the ledger, a process that a rollout has not reached is current with the previous value.
-      const rollout = stagedOf(store, namespace, record)?.rollout.record
-      const wantsIt = ({ wantedRevision, wantedHash }: LedgerEntry): boolean =>
-        wantedRevision >= modRevision || record.variants.some(({ hash }) => hash === wantedHash)
-      const reached = rollout && !rollout.ended ? entries.filter(wantsIt) : entries
+      const rollout = stagedOf(store, namespace, record)?.rollout
+      const wantsIt = (entry: LedgerEntry): boolean =>
+        record.variants.some(({ hash }) => hash === entry.wantedHash) ||
+        rollout?.reaches(sessionLabels(context, namespace, entry) ?? ownLabels(entry), record.name) === true
       // Only a source's own files (its settings and `_shared/` files) are listed with their source.
       const source = isOwnFile(record.name) ? sourceOf(record.name) : undefined
       return {
@@ -137,7 +138,7 @@ async function list(
         audience: audienceLabels(record.audience),
         variants: record.variants.length,
         processes: entries.length,
-        applied: reached.filter((entry) => entry.current).length,
+        applied: entries.filter((entry) => entry.current && (!rollout || wantsIt(entry))).length,
         ...(source !== undefined && { source, sourceReadable: rights.may('read', `source:${source}`) }),
       }
     })

@@ -43,10 +43,6 @@ export async function readLedger(
   const { rows, unreachable, joining = 0 } = gathered
   const silent = new Set(unreachable)
   const labels = new Map<string, Labels | undefined>()
-  const labelsAt = (path: string): Labels | undefined => {
-    const identity = readRecord(context.member.store, namespace, 'instance', path)?.record.identity
-    return identity && labelsOf(identity)
-  }
   const records = new Map<string, ReturnType<typeof awaitedRecord>>()
   const namesChangedSecret = changedSecretTest(context.member.store, wanted)
   const isRestored = isInSnapshot(context.member.store, wanted.revision)
@@ -64,7 +60,7 @@ export async function readLedger(
   const refusedOutside: string[] = []
   for (const entry of open) {
     const key = pathOf(entry)
-    const own = getOrInsert(labels, key, () => labelsAt(key))
+    const own = getOrInsert(labels, key, () => sessionLabels(context, namespace, entry))
     if (!matches(wanted.selector, own ?? ownLabels(entry))) {
       if (isRefusal(entry.state) && !entry.lacking && entry.wantedRevision >= revision) refusedOutside.push(key)
       continue
@@ -162,4 +158,10 @@ export function currentStatus(
 const lackingStatus = (entry: LedgerEntry, silent: ReadonlySet<number>): LedgerStatus =>
   ledgerStatusOf({ ...entry, lacking: true }, silent, false)
 
-const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ cluster, role, instance })
+/** Undefined for a reader without a session. */
+export function sessionLabels({ member }: ConfigContext, namespace: string, entry: LedgerEntry): Labels | undefined {
+  const identity = readRecord(member.store, namespace, 'instance', pathOf(entry))?.record.identity
+  return identity && labelsOf(identity)
+}
+
+export const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ cluster, role, instance })
